@@ -188,6 +188,9 @@ public final class RestoreCommand extends PrintingCommand {
             api.reportEndedRollouts(output);
             ApiClient client = api.client();
             RemoteValues live = RemoteValues.read(client, wanted);
+            if (prune) {
+                RemoteValues.checkReadPermission(client, wanted, false, output);
+            }
             ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
             PlanExecutor run = options.executor(client, null, out, output);
             if (run.dryRun()) {

@@ -6,6 +6,7 @@ import io.latchkey.cli.config.publish.Declaration;
 import io.latchkey.cli.config.publish.PlanExecutor;
 import io.latchkey.cli.config.publish.PlanOptions;
 import io.latchkey.cli.config.publish.RolloutOptions;
+import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
@@ -109,6 +110,9 @@ public final class ApplyCommand extends ApiCommand {
             KeyName to = KeyName.parsePrefix(folder.getKey());
             SortedMap<String, byte[]> values = new InputFiles(folder.getValue()).values(to.namespace());
             ChangePlan plan = Declaration.plan(client, to, values, prune, options.isDryRun());
+            if (prune) {
+                RemoteValues.checkReadPermission(client, to, false, this::printNote);
+            }
             MergedProfilesWarning.print(
                     to.namespace(),
                     values.keySet(),

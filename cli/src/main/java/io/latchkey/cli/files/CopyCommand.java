@@ -90,6 +90,7 @@ public final class CopyCommand extends KeyCommand {
                     .filter(key -> !values.byKey().containsKey(key))
                     .toList();
             RemoteValues.requirePrunable(client(), ImportCommand.folder(from), missing);
+            RemoteValues.checkReadPermission(client, target, false, this::printNote);
         }
         SortedMap<String, byte[]> wanted = wanted(values.bytes());
         Map<String, String> texts = new TreeMap<>(new KeyDescriptions(client(), ImportCommand.folder(from)).read());

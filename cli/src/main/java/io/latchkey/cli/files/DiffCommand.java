@@ -159,7 +159,9 @@ public final class DiffCommand extends ClientCommand {
         RemoteValues.read(client, new KeyName(folder.namespace(), folder.key() + start), at)
                 .bytes()
                 .forEach((rest, value) -> values.put(start + rest, value));
-        if (only != null && !values.containsKey(only)) {
+        if (only == null) {
+            RemoteValues.checkReadPermission(client, folder, values.isEmpty(), this::printNote);
+        } else if (!values.containsKey(only)) {
             RemoteValues.requireReadable(client, folder, List.of(only));
         }
         Rollout active = at.isEmpty() ? Rollout.inProgress(client, folder) : null;

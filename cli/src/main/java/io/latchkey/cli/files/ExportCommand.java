@@ -260,6 +260,8 @@ public final class ExportCommand extends ClientCommand {
                         found.put(name.substring(base.length() + 1), items(name, name.substring(base.length() + 1)));
                     }
                 }
+                // The list omits the namespaces that the caller may not read.
+                RemoteValues.checkReadPermission(client, new KeyName(base + "+*", ""), false, output);
                 found.put("application", items(base, "application"));
                 RemoteValues.read(client, from, "").bytes().forEach((key, value) -> {
                     if (!key.contains("/") && ApolloArchive.isDocument(key)) {

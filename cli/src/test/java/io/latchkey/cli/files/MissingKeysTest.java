@@ -10,6 +10,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.server.settings.Settings;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,7 +63,14 @@ class MissingKeysTest {
 
     private void startServer(String data, int port) throws Exception {
         server = new EmbeddedServer(
-                dir.resolve(data), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PORT, Integer.toString(port)));
+                dir.resolve(data),
+                Map.of(
+                        Settings.HTTP_ADMIN_KEY,
+                        KEY,
+                        Settings.HTTP_PORT,
+                        Integer.toString(port),
+                        AdapterSettings.ENABLED,
+                        "apollo"));
     }
 
     private void restartWith(String data, int port) throws Exception {
@@ -180,6 +188,41 @@ class MissingKeysTest {
         }
         assertThat(run("export", "web/ui/", path("ui.zip")).err()).isEmpty();
         assertThat(run("export", "shop", path("shop.zip")).err()).isEmpty();
+    }
+
+    @Test
+    void diff_does_not_report_hidden_keys_as_equal() throws Exception {
+        asAdmin("copy", "web", "shop");
+        asAdmin("put", "shop/db/url", "test");
+        grant("read web/ui/", "read shop/ui/");
+
+        assertFails(run("diff", "web/db/", "shop/db/"), ExitCode.FAILED, "web/db/");
+        assertThat(run("diff", "web", "shop").err()).contains("only part of 'web'", "only part of 'shop'");
+        assertThat(run("diff", "web/ui/", "shop/ui/").err()).isEmpty();
+    }
+
+    @Test
+    void prune_warns_that_it_leaves_hidden_keys_in_the_destination() throws Exception {
+        asAdmin("put", "shop/ui/color", "red");
+        asAdmin("export", "shop", conf.resolve("web").toString());
+        asAdmin("backup", path("backup"));
+        grant("read shop/", "read web/ui/", "write web/");
+
+        assertThat(List.of(
+                        run("apply", "-f", path("conf"), "--prune"),
+                        run("copy", "shop", "web", "--prune"),
+                        run("restore", path("backup"), "--only", "web", "--prune", "--dry-run")))
+                .allSatisfy(prune -> assertThat(prune.err()).contains("only part of 'web'"));
+    }
+
+    @Test
+    void export_for_apollo_warns_that_it_omits_hidden_namespaces() throws Exception {
+        asAdmin("put", "web+db/url", "reports");
+        String[] export = {"export", "web", path("apollo.zip"), "--for", "apollo", "--as", "web/PRO"};
+
+        assertThat(run(export).err()).contains("only part of 'web+*'");
+        grant("read web/", "read web+*");
+        assertThat(run(export).err()).isEmpty();
     }
 
     @Test
