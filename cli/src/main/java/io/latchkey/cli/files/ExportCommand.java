@@ -291,7 +291,23 @@ public final class ExportCommand extends ClientCommand {
                                         + "' not found, or Apollo support is disabled on the server (http.adapters: [apollo])")
                         : e;
             }
+            requireNoGrayValues(namespace);
             return items;
+        }
+
+        /** The adapter treats this command as an instance, which a gray release can select by address or percentage. */
+        private void requireNoGrayValues(String namespace) throws InterruptedException {
+            String path = new KeyName(namespace, "").namespaceApiPath() + "/gray";
+            for (JsonNode gray : client.get(path).path("gray")) {
+                if (!gray.has("rollout")
+                        && gray.path("labels").isEmpty()
+                        && gray.path("instances").isEmpty()) {
+                    throw new CliException(
+                            ExitCode.CONFLICT,
+                            "the archive could contain the values of gray release " + gray.path("number") + " of '"
+                                    + namespace + "'; promote or abort it first. Nothing was written");
+                }
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.compat.AdapterSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +43,7 @@ class ImportExportTest {
 
     @BeforeAll
     static void start() throws Exception {
-        server = new EmbeddedServer(dir.resolve("data"));
+        server = new EmbeddedServer(dir.resolve("data"), Map.of(AdapterSettings.ENABLED, "apollo"));
     }
 
     @AfterAll
@@ -185,6 +186,20 @@ class ImportExportTest {
 
         assertFails(server.run("export", source, zip.toString()), ExitCode.USAGE, source + "/");
         assertThat(zip).doesNotExist();
+    }
+
+    @Test
+    void export_for_apollo_does_not_contain_gray_values() {
+        server.runOk("put", "canary/pool.max", "30");
+        server.runOk("put", "canary+db/url", "published");
+        server.runOk("gray", "start", "canary/pool.max", "40", "--label", "zone=a");
+        server.runOk("gray", "start", "canary+db/url", "gray", "--address", "127.0.0.0/8");
+        String[] export = {"export", "canary", dir.resolve("canary.zip").toString(), "--for", "apollo", "--as", "a/PRO"
+        };
+
+        assertFails(server.run(export), ExitCode.CONFLICT, "canary+db");
+        server.runOk("gray", "abort", "canary+db", "1");
+        server.runOk(export);
     }
 
     @Test
