@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record ApolloNamespace(
         String application, String environment, String cluster, String name, String owner, ApolloItems items) {
     private static final String APPLICATION = "application";
-    private static final String DEFAULT_CLUSTER = "default";
+    static final String DEFAULT_CLUSTER = "default";
 
     /** Returns the path used with {@code --prefix}. */
     String path() {

@@ -68,7 +68,8 @@ public final class ApolloReleases {
                     "the file does not name its application, so its releases cannot be queried; --released requires the"
                             + " zip archive exported by Apollo's portal");
         }
-        Map<String, String> released = fetch(exported.application(), exported);
+        Map<String, String> released =
+                isInherited(exported) ? new TreeMap<>() : fetch(exported.application(), exported);
         if (!exported.owner().isEmpty() && !exported.isShared()) {
             // The service returns the shared values overlaid with the application's own.
             fetch(exported.owner(), exported).forEach((name, value) -> {
@@ -89,10 +90,25 @@ public final class ApolloReleases {
         return exported.with(released);
     }
 
+    /** The service returns the default cluster's release for a cluster that has none. A copy would miss later changes. */
+    private boolean isInherited(ApolloNamespace of) throws InterruptedException {
+        if (of.isInDefaultCluster()) {
+            return false;
+        }
+        Map<String, Object> release = get("/configs/", of.application(), of, new TypeReference<>() {});
+        return ApolloNamespace.DEFAULT_CLUSTER.equals(release.get("cluster"));
+    }
+
     private Map<String, String> fetch(String application, ApolloNamespace of) throws InterruptedException {
+        return get("/configfiles/json/", application, of, new TypeReference<>() {});
+    }
+
+    private <T> Map<String, T> get(
+            String endpoint, String application, ApolloNamespace of, TypeReference<Map<String, T>> type)
+            throws InterruptedException {
         String cluster = of.cluster().isEmpty() ? "default" : of.cluster();
-        URI uri = URI.create(service + "/configfiles/json/" + KeyName.encode(application) + "/"
-                + KeyName.encode(cluster) + "/" + KeyName.encode(of.name()));
+        URI uri = URI.create(service + endpoint + KeyName.encode(application) + "/" + KeyName.encode(cluster) + "/"
+                + KeyName.encode(of.name()));
         try {
             HttpResponse<String> response = TextExchange.send(http, HttpRequest.newBuilder(uri), WAIT);
             if (response.statusCode() == NOT_FOUND) {
@@ -107,7 +123,7 @@ public final class ApolloReleases {
                                         : ""));
             }
             foundRelease = true;
-            return new TreeMap<>(Json.mapper().readValue(response.body(), new TypeReference<Map<String, String>>() {}));
+            return new TreeMap<>(Json.mapper().readValue(response.body(), type));
         } catch (JsonProcessingException e) { // Its message can quote a value.
             throw failure(uri, "the response must be a JSON object of strings");
         } catch (IOException e) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -234,6 +235,37 @@ class NacosApolloExportTest {
         assertThat(ApolloArchive.ApolloLocation.parse("shop/PRO/east/db").name())
                 .isEqualTo("db");
         assertThatThrownBy(() -> ApolloArchive.ApolloLocation.parse("shop")).hasMessageContaining("shop/PRO");
+    }
+
+    @Test
+    void apollo_cluster_without_a_release_gets_no_copy_of_the_default_cluster() throws Exception {
+        HttpServer apollo = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        apollo.createContext("/", exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            String cluster = path.contains("/west/") ? "west" : "default";
+            String items = "{\"db\":\"main\"}";
+            String response = path.startsWith("/configs/")
+                    ? "{\"cluster\":\"" + cluster + "\",\"configurations\":" + items + "}"
+                    : items;
+            exchange.sendResponseHeaders(200, 0);
+            try (OutputStream out = exchange.getResponseBody()) {
+                out.write(response.getBytes(UTF_8));
+            }
+        });
+        apollo.start();
+        try {
+            List<ApolloNamespace> exported = Stream.of("default", "east", "west")
+                    .map(cluster -> new ApolloNamespace(
+                            "shop", "PRO", cluster, "application", "", new ApolloItems(Map.of(), Map.of())))
+                    .toList();
+            URI service = URI.create("http://127.0.0.1:" + apollo.getAddress().getPort());
+
+            assertThat(new ApolloReleases(service).released(exported, warnings::add))
+                    .extracting(each -> each.items().values())
+                    .containsExactly(Map.of("db", "main"), Map.of(), Map.of("db", "main"));
+        } finally {
+            apollo.stop(0);
+        }
     }
 
     @Test
