@@ -72,9 +72,10 @@ public record OfflineServerData(
         return null;
     }
 
-    /** See {@link DataFiles#problem()}. */
+    /** Like {@link DataFiles#problem()}, but also reports a missing journal directory. */
     public @Nullable String problem() throws IOException {
-        return files.problem();
+        String problem = files.problem();
+        return problem == null ? journal.problem() : problem;
     }
 
     /** Loads a snapshot's tree. */
@@ -99,7 +100,7 @@ public record OfflineServerData(
                     directory + " is in use by process " + lockHolder
                             + "; stop that server first. Other servers can keep running, but their later writes are not included");
         }
-        String problem = files.problem(complete);
+        String problem = complete ? problem() : files.problem(false);
         if (problem != null) {
             throw new IOException(problem + ". Use the data directory of another server");
         }

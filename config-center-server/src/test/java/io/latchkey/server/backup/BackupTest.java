@@ -213,6 +213,17 @@ class BackupTest {
     }
 
     @Test
+    void snapshots_without_their_journal_are_not_taken_for_the_latest_data() throws IOException {
+        restore("data", PLAIN);
+        Files.move(dir.resolve("data/journal"), dir.resolve("lost"));
+        OfflineServerData data = OfflineServerData.read(dir.resolve("data"), null);
+
+        assertThatThrownBy(() -> data.latestTree(line -> {})).hasMessageContaining("journal");
+        assertThat(data.problem()).as("the warning of an offline backup").contains("journal");
+        assertThat(data.latestTree(line -> {}, false).zxid()).isPositive();
+    }
+
+    @Test
     void offline_backup_names_a_malformed_snapshot() throws IOException {
         OfflineServerData data = withMalformedTransaction(true);
         assertThatThrownBy(() -> data.latestTree(line -> {}))
