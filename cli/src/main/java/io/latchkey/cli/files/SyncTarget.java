@@ -30,6 +30,8 @@ final class SyncTarget implements AutoCloseable {
     /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
 
+    /** The single file's content before a gray release, or null once the key has a published value. */
+    private byte @Nullable [] beforeGray;
     /** Null until the directory has been created. */
     private @Nullable FolderLock lock;
 
@@ -114,7 +116,7 @@ final class SyncTarget implements AutoCloseable {
     }
 
     /** Returns the values that become files, by their names under the source. */
-    SortedMap<String, byte[]> values(InstanceSubscription subscription) {
+    SortedMap<String, byte[]> values(InstanceSubscription subscription) throws IOException {
         SortedMap<String, byte[]> values = new TreeMap<>();
         subscription.values().forEach((key, value) -> {
             if (!key.startsWith(from.key())) {
@@ -127,7 +129,24 @@ final class SyncTarget implements AutoCloseable {
                 notes.accept("skipped key '" + name + "': its file name is reserved");
             }
         });
+        if (single != null) {
+            revertUnpublished(single, values, subscription.hasGrayChanges());
+        }
         return values;
+    }
+
+    /** The file of an absent key is left unchanged, so it would keep the value of a gray release that has ended. */
+    private void revertUnpublished(FileMirror mirror, SortedMap<String, byte[]> values, boolean gray)
+            throws IOException {
+        if (values.isEmpty()) {
+            if (beforeGray != null) {
+                values.put(mirror.key(), beforeGray);
+            }
+        } else if (!gray) {
+            beforeGray = null;
+        } else if (beforeGray == null && !mirror.isEmpty()) {
+            beforeGray = Files.readAllBytes(mirror.file());
+        }
     }
 
     @Override

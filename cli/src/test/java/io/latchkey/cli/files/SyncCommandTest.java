@@ -447,6 +447,31 @@ class SyncCommandTest {
     }
 
     @Test
+    void file_of_an_unpublished_key_does_not_keep_an_aborted_gray_value() throws Exception {
+        Path file = Files.writeString(dir.resolve("motd"), "by the installation");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            server.runOk("gray", "start", "web/motd", "first", "--label", "zone=a");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/motd", file.toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                sync.awaitOutput("is in sync");
+                assertThat(file).hasContent("first");
+                server.runOk("gray", "abort", "web", "1");
+                sync.awaitOutput("motd" + System.lineSeparator());
+                assertThat(file).hasContent("by the installation");
+
+                server.runOk("gray", "start", "web/motd", "second", "--label", "zone=a");
+                sync.awaitOutput("motd" + System.lineSeparator());
+                assertThat(file).hasContent("second");
+            } finally {
+                sync.stop();
+            }
+            assertThat(file).as(sync.unread()).hasContent("by the installation");
+        }
+    }
+
+    @Test
     void single_key_can_be_synchronized_to_a_single_file() throws Exception {
         Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
