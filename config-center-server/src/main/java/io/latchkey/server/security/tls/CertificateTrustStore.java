@@ -42,7 +42,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     private volatile LoadedAuthorities loaded;
     private volatile LoadedCrls lists = LoadedCrls.NOTHING;
 
-    /** The last CRLs of removed CAs, because a connection outlives the CA of its certificate. */
+    /** The last CRLs of removed and intermediate CAs, because a connection outlives the CA of its certificate. */
     private final List<RevocationLists.SignedCrl> retired = new CopyOnWriteArrayList<>();
 
     private record LoadedAuthorities(X509ExtendedTrustManager trust, Map<Path, String> contents) {}
@@ -83,8 +83,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         RevocationLists known = lists.lists();
         if (known != null) {
             known.lists().stream()
-                    .filter(list -> list.isSignedByOneOf(getAcceptedIssuers())
-                            && !list.isSignedByOneOf(next.trust().getAcceptedIssuers()))
+                    .filter(list -> !list.isSignedByOneOf(next.trust().getAcceptedIssuers()))
                     .forEach(retired::add);
         }
         loaded = next;
@@ -133,7 +132,9 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             X509Certificate[] authorities = getAcceptedIssuers();
             known.check(chain, authorities);
             for (X509Certificate shown : chain) {
-                if (retired.stream().anyMatch(list -> list.crl.isRevoked(shown) && list.covers(shown))) {
+                if (retired.stream().anyMatch(list -> list.crl.isRevoked(shown) && list.covers(shown, chain))
+                        && known.signedBy(shown.getIssuerX500Principal(), chain, authorities).stream()
+                                .noneMatch(list -> list.covers(shown, chain))) {
                     throw revocationOf(shown);
                 }
             }
@@ -343,7 +344,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
                 X500Principal signer = shown.getIssuerX500Principal();
                 if (!List.of(authorities).contains(shown)
                         && signedBy(signer, chain, authorities).stream()
-                                .noneMatch(list -> !list.isOverdue(now) && list.covers(shown))) {
+                                .noneMatch(list -> !list.isOverdue(now) && list.covers(shown, chain))) {
                     throw new CertificateException(
                             "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
                                     + " is revoked: " + location + " has no current CRL from " + signer);
@@ -397,8 +398,11 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
                 return false;
             }
 
-            /** Returns whether the key that has verified this CRL also signed the certificate. */
-            boolean covers(X509Certificate certificate) {
+            /** Returns whether the key that signed this CRL also signed the certificate. */
+            boolean covers(X509Certificate certificate, X509Certificate[] chain) {
+                if (signer == null && !isSignedByOneOf(chain)) {
+                    return false;
+                }
                 try {
                     certificate.verify(Objects.requireNonNull(signer));
                     return true;

@@ -231,6 +231,25 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("is revoked");
     }
 
+    @Test
+    void last_crl_of_an_intermediate_ca_applies_after_its_root_is_removed(@TempDir Path files) throws Exception {
+        Path authorities = Files.copy(server.certificate(), files.resolve("ca.crt"));
+        Path crl = Files.write(files.resolve("crl"), TestRevocations.of(robot, TOMORROW, robot));
+        CertificateTrustStore trust =
+                CertificateTrustStore.of(new KeyStoreSource(authorities), new RevocationCheck(crl, false));
+        X509Certificate[] chain = {robot.x509()}; // Like an intermediate CA, the CRL's signer is only in the chain.
+
+        Files.writeString(authorities, Files.readString(other.certificate()));
+        Files.write(crl, TestRevocations.of(other, TOMORROW));
+        trust.refresh();
+        trust.refreshCrls();
+        assertThatThrownBy(() -> trust.checkRevoked(chain)).hasMessageContaining("is revoked");
+
+        Files.write(crl, TestRevocations.of(robot, TOMORROW)); // A loaded CRL can lift a hold.
+        trust.refreshCrls();
+        trust.checkRevoked(chain);
+    }
+
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path file = Path.of("some.crl");
         return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
