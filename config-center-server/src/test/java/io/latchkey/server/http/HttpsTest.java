@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TestCertificate;
+import io.latchkey.server.security.tls.TestRevocations;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.ClientAuth;
@@ -19,13 +20,17 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +114,40 @@ class HttpsTest {
             HttpClient anonymous = CheckedHttpClient.create(
                     options -> options.sslContext(SslContextFactory.trusting(certificate.certificate())));
             assertThat(anonymous.send(me, BodyHandlers.ofString()).body()).contains("\"NOBODY\"");
+        }
+    }
+
+    @Test
+    void event_stream_ends_when_its_certificate_is_revoked() throws Exception {
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
+        TestCertificate robot = TestCertificate.create(dir, "robot", "dns:robot");
+        Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS);
+        Path crl = Files.write(dir.resolve("robot.crl"), TestRevocations.of(robot, tomorrow));
+        Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
+        settings.put(Settings.HTTP_TLS_AUTHORITY.file(), robot.certificate().toString());
+        settings.put(Settings.HTTP_TLS_REVOKED, crl.toString());
+        try (HttpTestServer secure = new HttpTestServer(settings)) {
+            HttpClient client = CheckedHttpClient.create(options ->
+                    options.sslContext(SslContextFactory.trusting(certificate.certificate(), robot.inPem())));
+            URI api = URI.create("https://127.0.0.1:" + secure.port() + "/api/v1/");
+            JsonObject user = new JsonObject().put("roles", List.of("admin")).put("password", PASSWORD);
+            HttpRequest create = HttpRequest.newBuilder(api.resolve("access/users/robot"))
+                    .header("Content-Type", "application/json")
+                    .PUT(BodyPublishers.ofString(user.encode()))
+                    .build();
+            assertThat(client.send(create, BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(200);
+            HttpRequest open = HttpRequest.newBuilder(api.resolve("namespaces/orders/events"))
+                    .build();
+            HttpResponse<Stream<String>> stream = client.send(open, BodyHandlers.ofLines());
+            assertThat(stream.statusCode()).isEqualTo(200);
+
+            Files.write(crl, TestRevocations.of(robot, tomorrow, robot));
+
+            assertThat(CompletableFuture.supplyAsync(() -> stream.body().toList()))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .asString()
+                    .contains("the client certificate was revoked");
         }
     }
 

@@ -13,19 +13,22 @@ import io.latchkey.server.security.authz.Invalidation;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.RequestOrigin;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.tls.ServerTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates and authorizes requests, and binds them to their credential. Confined to one event loop. */
 public final class AuthorizationHandler {
     private static final String VISITOR = "visitor";
     private static final String LOOP = "loop";
-    private static final long ADMIN_KEY_CHECK_MS = 1_000;
+    private static final long CREDENTIAL_CHECK_MS = 1_000;
 
     private static final String SCHEME = "Bearer ";
     static final String CHALLENGE = SCHEME + "realm=\"latchkey\"";
@@ -217,23 +220,27 @@ public final class AuthorizationHandler {
                         context, endpoint, bindings, loop.config().limits().responseTimeoutMs())
                 .bind(authentication);
         AdminKey key = loop.config().adminKey();
+        ServerTls tls = loop.config().tls();
         if (key != null && authentication.identity().equals(Identity.ADMIN_KEY)) {
-            endWhenReplaced(context, key);
+            String presented = context.request()
+                    .getHeader("Authorization")
+                    .substring(SCHEME.length())
+                    .strip();
+            endWhen(context, () -> !key.matches(presented), Invalidation.ADMIN_KEY_REPLACED);
+        } else if (tls != null && authentication.isCertificate()) {
+            SSLSession session = context.request().connection().sslSession();
+            endWhen(context, () -> tls.revocationReason(session) != null, Invalidation.CERTIFICATE_REVOKED);
         }
         if (!context.response().ended()) {
             context.next();
         }
     }
 
-    /** The admin key is not in the tree, so {@link CredentialBindings} cannot observe its replacement. */
-    private static void endWhenReplaced(RoutingContext context, AdminKey key) {
-        String presented = context.request()
-                .getHeader("Authorization")
-                .substring(SCHEME.length())
-                .strip();
-        long timer = context.vertx().setPeriodic(ADMIN_KEY_CHECK_MS, tick -> {
-            if (!key.matches(presented)) {
-                RequestCredential.of(context).revoke(Invalidation.ADMIN_KEY_REPLACED);
+    /** The admin key and the CRLs are not in the tree, so {@link CredentialBindings} cannot observe their changes. */
+    private static void endWhen(RoutingContext context, BooleanSupplier invalid, Invalidation reason) {
+        long timer = context.vertx().setPeriodic(CREDENTIAL_CHECK_MS, tick -> {
+            if (invalid.getAsBoolean()) {
+                RequestCredential.of(context).revoke(reason);
             }
         });
         RequestLimiter.onComplete(context, () -> context.vertx().cancelTimer(timer));

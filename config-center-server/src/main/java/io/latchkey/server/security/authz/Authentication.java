@@ -50,6 +50,11 @@ public record Authentication(Identity identity, CredentialType credentialType, S
         return fingerprint(user) + TokenFormat.hash(String.valueOf(user.password()));
     }
 
+    /** Returns whether a certificate named the user. */
+    public boolean isCertificate() {
+        return credentialType == CredentialType.OTHER && identity.kind() == Identity.IdentityType.USER;
+    }
+
     /** Returns whether this is a newer secret of the same token. */
     public boolean supersedes(Authentication other) {
         return credentialType == other.credentialType

@@ -13,6 +13,7 @@ public enum Invalidation {
     PASSWORD_CHANGED("revoked", "your password has changed; sign in again"),
     LOGIN_EXPIRED("expired", "your login has expired; sign in again"),
     AUTHENTICATION_ENABLED("authentication-enabled", "authentication is now required; sign in"),
+    CERTIFICATE_REVOKED("revoked", "the client certificate was revoked or its CA was removed; use a new certificate"),
     ADMIN_KEY_REPLACED("revoked", "the admin key was replaced; use the new key");
 
     private final String code;
