@@ -355,7 +355,7 @@ public final class Browser implements AutoCloseable {
 
     /** Signs out by deleting all cookies. */
     public void forgetCookies() {
-        driver.manage().deleteAllCookies();
+        driver.executeCdpCommand("Network.clearBrowserCookies", Map.of()); // WebDriver deletes only the open page's.
     }
 
     /** Delays every response, or none if the latency is 0. */
