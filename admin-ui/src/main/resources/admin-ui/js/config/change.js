@@ -18,6 +18,7 @@ import { toast } from '../state.js';
  * @property {string} [note] a further consequence
  * @property {string[]} [warnings] about the source of the values
  * @property {boolean} [endsRollouts] whether it ends all rollouts and schedules of the namespace
+ * @property {boolean} [whole] whether the server also applies the keys that the user may not read, which `steps` omits
  * @property {boolean} [selectable] whether keys can be left out
  * @property {boolean} [editable] whether the values can be edited
  * @property {(signed: Signed, steps: Step[]) => Promise<any>} [restore] publishes earlier values, which need no validation or rollout
@@ -55,7 +56,7 @@ export async function rollbackOf(ns, n, onDone) {
   const { changes } = await api.release(ns, n);
   if (changes.some(change => !change.before.kept)) throw new Error(t('releases.gone'));
   return {
-    ns, onDone, title: t('releases.undo.title', { n, ns }), form: { comment: t('releases.undo.comment', { n }) },
+    ns, onDone, whole: true, title: t('releases.undo.title', { n, ns }), form: { comment: t('releases.undo.comment', { n }) },
     steps: await stepsTo(ns, changes.map(({ key, before, kind, version }) => [key, contentOf(before), kind === 'DELETE' ? 0 : version])),
     restore: (signed, shown) => api.undoRelease(ns, n, { ...signed, versions: api.versionsOf(shown) }),
   };

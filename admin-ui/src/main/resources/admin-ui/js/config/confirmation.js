@@ -10,6 +10,7 @@ import { LateChanges, useConcurrentChange, ValueWarnings, WorkWarnings } from '.
 import { closeChange } from './change.js';
 import { useConfirmation } from './confirmation-state.js';
 import { colorOf, namespaceOf, namespaces } from './namespaces.js';
+import { PartialReadWarning } from './partial-read.js';
 import { PlanTable } from './plan-table.js';
 import { listsProperties } from './property-changes.js';
 import { Acknowledge, Recipients, RecipientWarnings } from './recipients.js';
@@ -104,6 +105,7 @@ function Warnings({ change, state }) {
       ${decision.invalid && t('change.invalid')}<${FindingList} findings=${findings} withKeys /></div>`
     }
     <div class="change-warnings" tabindex="0" role="group" aria-label=${t('change.warnings')}>
+      ${change.whole && !ns.includes('/') && html`<${PartialReadWarning} ns=${ns} message="change.partial" />`}
       <${ValueWarnings} steps=${chosen} />
       ${partial && html`<${Acknowledge} name="partial" text=${partial} />`}
       ${

@@ -69,7 +69,7 @@ const Details = ({ ns, release }) => html`<${PlanTable} ns=${ns} steps=${useChan
 async function promotionOf(ns, { number, comment, approved }) {
   const { changes } = await api.grayRelease(ns, number);
   return {
-    ns, title: t('gray.promote.title', { ns }), form: { comment }, steps: changes.map(toStep),
+    ns, whole: true, title: t('gray.promote.title', { ns }), form: { comment }, steps: changes.map(toStep),
     stored: {
       gray: number, conditional: true, needsOverride: policy => policy.review && !approved,
       send: (signed, steps) => api.promoteGray(ns, number, { ...signed, versions: api.versionsOf(steps) }),

@@ -3,8 +3,8 @@ import { html } from '../../vendor/ui.js';
 import { usePermission } from '../hooks/permission.js';
 import { t } from '../i18n.js';
 
-/** @param {{ns: string}} props a namespace of this cluster */
-export function PartialReadWarning({ ns }) {
+/** @param {{ns: string, message?: string}} props `ns`: a namespace of this cluster */
+export function PartialReadWarning({ ns, message = 'namespace.partial' }) {
   const { allowed, because } = usePermission('read', `config:${ns}`);
-  return !allowed && because !== '' && html`<p class="banner warn" role="status">${t('namespace.partial', { ns })}</p>`;
+  return !allowed && because !== '' && html`<p class="banner warn" role="status">${t(message, { ns })}</p>`;
 }

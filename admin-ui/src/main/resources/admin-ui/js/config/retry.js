@@ -32,6 +32,7 @@ export async function retryOf(ns, rollout, edit) {
   }
   return {
     ...change,
+    whole: true,
     onConflict: () => confirmChange(retryOf(ns, rollout, true)),
     stored: {
       conditional: true,

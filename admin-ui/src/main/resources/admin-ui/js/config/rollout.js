@@ -107,6 +107,7 @@ const EventLog = ({ events, unstarted }) => html`<ol class="rollout-events" tabi
 const promotionOf = (ns, rollout) => ({
   ns, title: t('rollout.promote.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment },
   steps: rollout.changes.map(({ key, before, after }) => stepOf(key, contentOf(before), contentOf(after))),
+  whole: true,
   stored: {
     gray: rollout.gray, rollout: rollout.number, needsOverride: policy => policy.review || policy.required,
     send: async signed => api.release(ns, (await api.controlRollout(ns, rollout.number, 'promote', { ...signed, version: rollout.version })).release),

@@ -17,15 +17,15 @@ const intervalAfter = (error, seconds) => (error?.status === 403 ? REFUSED_S : i
 
 /**
  * Polls `load` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
- * discarded. A null `load` disables polling. `at` is the time of the response. During an outage, the last response remains, and the page
- * warns about it.
+ * discarded. A null `load` disables polling. `at` is the time of the response. After a failure, the last response remains, and the page
+ * warns about it. The caller handles a 404, which means that the resource is gone.
  * @template [T=any]
  * @param {(() => Promise<T>)|null} load @param {number} seconds @param {unknown[]} deps
  * @return {{answer: T|null, error: (Error & {status?: number})|null, at: number|undefined, refresh: () => void}}
  */
 export function usePolled(load, seconds, deps = []) {
   const depsKey = JSON.stringify(deps);
-  const [state, setState] = useState(/** @type {{depsKey?: string, answer?: any, error?: Error|null, at?: number}} */ ({}));
+  const [state, setState] = useState(/** @type {{depsKey?: string, answer?: any, error?: (Error & {status?: number})|null, at?: number}} */ ({}));
   const [turn, setTurn] = useState(0);
   useEffect(() => {
     if (!load) return undefined;
@@ -46,7 +46,7 @@ export function usePolled(load, seconds, deps = []) {
     return () => { newest = 0; clearTimeout(timer); document.removeEventListener('visibilitychange', poll); };
   }, [depsKey, turn]);
   const { answer = null, error = null, at } = state.depsKey === depsKey ? state : {};
-  useOutdatedWarning(load && answer !== null && isOutage(error) ? error : null);
+  useOutdatedWarning(load && answer !== null && error?.status !== 404 ? error : null);
   return { answer, error, at, refresh: () => setTurn(old => old + 1) };
 }
 

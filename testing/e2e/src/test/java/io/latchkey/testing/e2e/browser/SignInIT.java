@@ -549,6 +549,33 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    void a_rollback_warns_that_it_may_include_unreadable_keys() throws Exception {
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        ann.publishTogether("kiosk", List.of("ui/theme", "db/url"));
+        ann.send("PUT", "access/roles/kiosk", "{'rules': ['read kiosk/ui/', 'write kiosk/']}");
+        putUser("kim", PASSWORD, "kiosk");
+        openAs("kim", PASSWORD, "config/kiosk?tab=releases");
+        browser.click("#releases .undo");
+        browser.see("dialog .banner.warn", "may include keys that are not shown");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
+    }
+
+    @Test
+    void a_page_is_marked_as_outdated_when_its_permission_is_revoked() throws Exception {
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        ann.send("PUT", "tree?path=/shelf", "stocked");
+        ann.send("PUT", "access/roles/shelf", "{'rules': ['read path:/shelf', 'read orders/']}");
+        putUser("sal", PASSWORD, "shelf");
+        openAs("sal", PASSWORD, "tree?path=/shelf");
+        browser.see("main pre", "stocked");
+        ann.send("PUT", "access/roles/shelf", "{'rules': ['read orders/']}");
+        browser.see(".outdated", "may be out of date");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
+    }
+
+    @Test
     @Tag("long")
     void a_removed_user_can_download_unpublished_edits() throws Exception {
         putUser("tom", PASSWORD, "editor");
