@@ -145,6 +145,10 @@ final class ChangeApplier {
         }
     }
 
+    boolean hasReceivedValues() {
+        return received != null;
+    }
+
     /** Returns whether the files keep earlier values, because the latest ones cannot be decrypted or fail the check. */
     boolean isRejecting() {
         return !rejection.isEmpty();

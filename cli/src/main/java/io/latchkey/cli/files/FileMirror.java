@@ -12,10 +12,39 @@ import java.util.SortedMap;
 /**
  * One file that mirrors one key. It creates no other files, so several can share a directory, which need not be
  * writable if the file is.
- *
- * @param key the key within the values
  */
-record FileMirror(Path file, String key) implements MirroredFiles {
+final class FileMirror implements MirroredFiles {
+    private final Path file;
+    private final String key;
+    private boolean provisional;
+
+    /**
+     * @param key the key within the values
+     * @param provisional whether the file is created for a gray release, and must therefore be deleted with its key
+     */
+    FileMirror(Path file, String key, boolean provisional) {
+        this.file = file;
+        this.key = key;
+        this.provisional = provisional;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    String key() {
+        return key;
+    }
+
+    boolean isProvisional() {
+        return provisional;
+    }
+
+    /** Ends the provisional state, because the key has been published. */
+    void retain() {
+        provisional = false;
+    }
+
     @Override
     public boolean isEmpty() {
         return !Files.exists(file);
@@ -41,11 +70,14 @@ record FileMirror(Path file, String key) implements MirroredFiles {
         return false;
     }
 
-    /** Leaves the file unchanged if the key is absent. */
+    /** Leaves the file unchanged if the key is absent, unless it is provisional. */
     @Override
     public List<String> update(SortedMap<String, FileContent> values) throws IOException {
         FileContent value = values.get(key);
-        if (value == null) {
+        if (value == null && provisional && !isEmpty()) {
+            RetryingFileOps.delete(file);
+            return List.of(file.toString());
+        } else if (value == null) {
             return List.of();
         } else if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), value.bytes())) {
             if (value.isSecret()) {

@@ -134,7 +134,7 @@ final class SyncLoop {
                         throw notFound();
                     }
                     printOnce(true, false);
-                    TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+                    subscription.poll(client, CHECK_INTERVAL, InstanceSubscription.Status.APPLIED);
                 }
                 MirroredFiles mirror = target.open();
                 subscription.inherit(
@@ -147,8 +147,15 @@ final class SyncLoop {
                     subscription.loadPublished(client);
                     return applyOnce(mirror, applier);
                 }
+                // Values that arrived during the wait for the source must not be acknowledged before they are written.
+                boolean unwritten =
+                        !applier.hasReceivedValues() && !subscription.values().isEmpty();
                 subscription.poll(
-                        client, Duration.ZERO, applier.status(target.from().key(), Duration.ZERO));
+                        client,
+                        Duration.ZERO,
+                        unwritten
+                                ? InstanceSubscription.Status.PENDING
+                                : applier.status(target.from().key(), Duration.ZERO));
                 while (true) {
                     apply(client, mirror, applier);
                     reportRecovery(applier.isRejecting());

@@ -81,7 +81,12 @@ final class SyncTarget implements AutoCloseable {
         if (single != null || key.isEmpty()) {
             return true;
         }
-        Set<String> suffixes = RemoteValues.read(client, name).byKey().keySet();
+        Set<String> suffixes =
+                new HashSet<>(RemoteValues.read(client, name).byKey().keySet());
+        boolean published = suffixes.contains("");
+        subscription.values().keySet().stream() // These include the keys that a gray release adds.
+                .filter(each -> each.startsWith(name.key()))
+                .forEach(each -> suffixes.add(each.substring(name.key().length())));
         if (suffixes.stream().anyMatch(suffix -> suffix.startsWith("/"))) {
             return true;
         } else if (!suffixes.contains("") && !hasFiles()) {
@@ -90,7 +95,7 @@ final class SyncTarget implements AutoCloseable {
         } else if (suffixes.contains("") || !DirectoryMirror.exists(dir)) {
             from = new KeyName(
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
-            single = new FileMirror(singleFile().toAbsolutePath(), key);
+            single = new FileMirror(singleFile().toAbsolutePath(), key, !published && !Files.exists(singleFile()));
         }
         return true;
     }
@@ -144,7 +149,8 @@ final class SyncTarget implements AutoCloseable {
             }
         } else if (!gray) {
             beforeGray = null;
-        } else if (beforeGray == null && !mirror.isEmpty()) {
+            mirror.retain();
+        } else if (beforeGray == null && !mirror.isProvisional() && !mirror.isEmpty()) {
             beforeGray = Files.readAllBytes(mirror.file());
         }
     }

@@ -446,6 +446,49 @@ class SyncCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tls", "tls/crt"})
+    void sync_that_waits_for_its_source_receives_a_gray_release(String key) throws Exception {
+        Path file = dir.resolve(key);
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/tls", dir.resolve("tls").toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                sync.awaitOutput("has no keys yet");
+                server.runOk("gray", "start", "web/" + key, "first", "--label", "zone=a");
+                Waiting.until("the file exists", () -> Files.isRegularFile(file));
+                assertThat(file).hasContent("first");
+                server.runOk("gray", "abort", "web", "1");
+                Waiting.until("the file is deleted", () -> !Files.exists(file));
+
+                server.runOk("gray", "start", "web/" + key, "second", "--label", "zone=a");
+                Waiting.until("the file exists again", () -> Files.isRegularFile(file));
+            } finally {
+                sync.stop();
+            }
+            assertThat(file).as(sync.unread()).doesNotExist();
+        }
+    }
+
+    @Test
+    void file_that_a_gray_release_created_is_kept_after_the_promotion() throws Exception {
+        Path file = dir.resolve("motd");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            server.runOk("gray", "start", "web/motd", "first", "--label", "zone=a");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/motd", file.toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                Waiting.until("the file exists", () -> Files.isRegularFile(file));
+                server.runOk("gray", "promote", "web", "1");
+            } finally {
+                sync.stop();
+            }
+            assertThat(file).hasContent("first");
+        }
+    }
+
     @Test
     void file_of_an_unpublished_key_does_not_keep_an_aborted_gray_value() throws Exception {
         Path file = Files.writeString(dir.resolve("motd"), "by the installation");
