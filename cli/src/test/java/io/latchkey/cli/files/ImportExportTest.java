@@ -189,17 +189,24 @@ class ImportExportTest {
     }
 
     @Test
-    void export_for_apollo_does_not_contain_gray_values() {
+    void export_for_apollo_does_not_contain_gray_values() throws IOException {
         server.runOk("put", "canary/pool.max", "30");
         server.runOk("put", "canary+db/url", "published");
         server.runOk("gray", "start", "canary/pool.max", "40", "--label", "zone=a");
         server.runOk("gray", "start", "canary+db/url", "gray", "--address", "127.0.0.0/8");
-        String[] export = {"export", "canary", dir.resolve("canary.zip").toString(), "--for", "apollo", "--as", "a/PRO"
-        };
+        server.runOk("put", "canary+mq/url", "published");
+        server.runOk("gray", "start", "canary+mq/url", "gray", "--percent", "99");
+        Path zip = dir.resolve("canary.zip");
+        String[] export = {"export", "canary", zip.toString(), "--for", "apollo", "--as", "a/PRO"};
 
-        assertFails(server.run(export), ExitCode.CONFLICT, "canary+db");
-        server.runOk("gray", "abort", "canary+db", "1");
         server.runOk(export);
+        assertThat(InputFiles.read(zip).files().values().stream().map(file -> new String(file, UTF_8)))
+                .noneMatch(file -> file.contains("gray"))
+                .filteredOn(file -> file.contains("published"))
+                .hasSize(2);
+
+        server.runOk("gray", "start", "canary+db/user", "gray", "--address", "::/0");
+        assertFails(server.run(export), ExitCode.CONFLICT, "canary+db");
     }
 
     @Test
