@@ -216,6 +216,14 @@ class MissingKeysTest {
     }
 
     @Test
+    void recursive_deletion_warns_that_it_leaves_hidden_keys() throws Exception {
+        grant("read web/ui/", "write web/");
+
+        assertThat(run("rm", "-r", "web/ui", "--dry-run").err()).isEmpty();
+        assertThat(run("rm", "-r", "web/", "--yes").err()).contains("only part of 'web'");
+    }
+
+    @Test
     void export_for_apollo_warns_that_it_omits_hidden_namespaces() throws Exception {
         asAdmin("put", "web+db/url", "reports");
         String[] export = {"export", "web", path("apollo.zip"), "--for", "apollo", "--as", "web/PRO"};

@@ -118,6 +118,8 @@ public final class RmCommand extends KeyCommand {
         ApiClient client = client();
         ChangePlan plan = new ChangePlan(name, deletions(name, RemoteValues.read(client, name, "")));
         int keys = plan.steps().size();
+        String folder = name.key().isEmpty() || name.key().endsWith("/") ? name.key() : name.key() + "/";
+        RemoteValues.checkReadPermission(client, new KeyName(name.namespace(), folder), false, this::printNote);
         if (keys == 0 && !namespace) {
             throw new CliException(ExitCode.NOT_FOUND, "no keys found under " + key + "; nothing was deleted");
         }
