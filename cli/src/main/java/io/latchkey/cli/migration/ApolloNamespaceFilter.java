@@ -60,7 +60,20 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String prefix, String 
             throw usage("the export contains several environments; select one, for example with --env "
                     + environments.get(0) + ". Environments: " + String.join(", ", environments));
         }
+        List<String> exported = distinct(all, ApolloNamespace::application);
+        chosen.forEach(each -> warnIfNamedLikeApplication(each, exported, output));
         return chosen.stream().filter(each -> isServed(each, output)).toList();
+    }
+
+    /** The adapter cannot distinguish an application's namespace from a shared one. */
+    private static void warnIfNamedLikeApplication(
+            ApolloNamespace each, List<String> applications, Consumer<String> output) {
+        for (String application : applications) {
+            if (each.owner().isEmpty() && application.equalsIgnoreCase(each.name())) {
+                output.accept("WARNING: clients of " + each.path() + " also receive the keys of application '"
+                        + application + "' if they may read them, because it has the same name; rename the namespace");
+            }
+        }
     }
 
     private static boolean isServed(ApolloNamespace each, Consumer<String> output) {

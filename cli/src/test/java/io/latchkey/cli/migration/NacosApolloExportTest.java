@@ -105,6 +105,17 @@ class NacosApolloExportTest {
     }
 
     @Test
+    void private_apollo_namespace_named_like_an_application_is_reported() {
+        SortedMap<String, byte[]> files = files(
+                "ann/shop/PRO/shop+default+db.properties", items("url", "reports"),
+                "ann/shop/PRO/shop+default+Bill.properties", items("url", "bill.example"),
+                "bob/bill/PRO/bill+default+application.properties", items("timeout", "1"));
+
+        assertThat(apollo(files, SHOP, "", "")).containsOnlyKeys("shop+db", "shop+Bill");
+        assertThat(warnings).singleElement().asString().contains("shop/PRO/default/Bill", "'bill'");
+    }
+
+    @Test
     void apollo_items_keep_their_names_and_values() throws IOException {
         Map<String, String> odd = Map.of(
                 "routes[/api/**]", "orders",
