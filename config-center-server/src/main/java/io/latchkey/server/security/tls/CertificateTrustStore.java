@@ -19,10 +19,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -375,6 +378,10 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             private final X509CRL crl;
             private volatile @Nullable PublicKey signer;
 
+            /** The keys of other CAs with the same name, because a verification costs milliseconds of an event loop. */
+            private final Set<PublicKey> otherKeys =
+                    Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
             SignedCrl(Path file, X509CRL crl) {
                 this.file = file;
                 this.crl = crl;
@@ -414,13 +421,16 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             private boolean isSignedBy(PublicKey key) {
                 if (key.equals(signer)) {
                     return true;
+                } else if (otherKeys.contains(key)) {
+                    return false;
                 }
                 try {
                     crl.verify(key);
                     signer = key;
                     return true;
                 } catch (GeneralSecurityException e) {
-                    return false; // A different CA with the same name.
+                    otherKeys.add(key);
+                    return false;
                 }
             }
 

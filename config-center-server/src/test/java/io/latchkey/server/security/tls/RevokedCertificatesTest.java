@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
+import io.latchkey.zab.testing.Allocation;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServer;
@@ -209,6 +210,23 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> lists.requireCurrent(chain, trusted, Instant.now()))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("no current CRL");
+    }
+
+    @Test
+    void repeated_check_verifies_no_signature_while_two_cas_have_the_same_subject() throws Exception {
+        X509Certificate[] chain = {robot.x509()};
+        X509Certificate[] trusted = {sameSubject.x509(), robot.x509()};
+        CertificateTrustStore.RevocationLists lists = lists(TestRevocations.of(robot, TOMORROW));
+        lists.check(chain, trusted);
+
+        long bytes = Allocation.of(() -> {
+            for (int i = 0; i < 100; i++) {
+                lists.check(chain, trusted);
+            }
+            return null;
+        });
+
+        assertThat(bytes / 100).isLessThan(4_000); // A signature verification allocates about 50 kB.
     }
 
     @Test
