@@ -84,9 +84,10 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         }
         LoadedAuthorities next = load(file, contents);
         RevocationLists known = lists.lists();
-        if (known != null) {
+        X509Certificate[] remaining = next.trust().getAcceptedIssuers();
+        if (known != null && !List.of(remaining).containsAll(List.of(getAcceptedIssuers()))) {
             known.lists().stream()
-                    .filter(list -> !list.isSignedByOneOf(next.trust().getAcceptedIssuers()))
+                    .filter(list -> !list.isSignedByOneOf(remaining))
                     .forEach(retired::add);
         }
         loaded = next;

@@ -268,6 +268,21 @@ class RevokedCertificatesTest {
         trust.checkRevoked(chain);
     }
 
+    @Test
+    void crl_is_not_retained_if_no_ca_is_removed(@TempDir Path files) throws Exception {
+        Path authorities = Files.copy(server.certificate(), files.resolve("ca.crt"));
+        Path crl = Files.write(files.resolve("crl"), TestRevocations.of(robot, TOMORROW, robot));
+        CertificateTrustStore trust =
+                CertificateTrustStore.of(new KeyStoreSource(authorities), new RevocationCheck(crl, false));
+
+        Files.writeString(authorities, Files.readString(authorities) + "\n");
+        Files.write(crl, TestRevocations.of(server, TOMORROW));
+        assertThat(trust.refresh()).isTrue();
+        trust.refreshCrls();
+
+        trust.checkRevoked(new X509Certificate[] {robot.x509()});
+    }
+
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path file = Path.of("some.crl");
         return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
