@@ -16,16 +16,13 @@ import java.util.SortedMap;
 final class FileMirror implements MirroredFiles {
     private final Path file;
     private final String key;
+    /** Whether the file is created for a gray release, and must therefore be deleted with its key. */
     private boolean provisional;
 
-    /**
-     * @param key the key within the values
-     * @param provisional whether the file is created for a gray release, and must therefore be deleted with its key
-     */
-    FileMirror(Path file, String key, boolean provisional) {
+    /** @param key the key within the values */
+    FileMirror(Path file, String key) {
         this.file = file;
         this.key = key;
-        this.provisional = provisional;
     }
 
     Path file() {
@@ -40,9 +37,8 @@ final class FileMirror implements MirroredFiles {
         return provisional;
     }
 
-    /** Ends the provisional state, because the key has been published. */
-    void retain() {
-        provisional = false;
+    void setProvisional(boolean provisional) {
+        this.provisional = provisional;
     }
 
     @Override
@@ -74,9 +70,11 @@ final class FileMirror implements MirroredFiles {
     @Override
     public List<String> update(SortedMap<String, FileContent> values) throws IOException {
         FileContent value = values.get(key);
-        if (value == null && provisional && !isEmpty()) {
+        if (value == null && provisional) {
+            List<String> deleted = isEmpty() ? List.of() : List.of(file.toString());
             RetryingFileOps.delete(file);
-            return List.of(file.toString());
+            provisional = false;
+            return deleted;
         } else if (value == null) {
             return List.of();
         } else if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), value.bytes())) {

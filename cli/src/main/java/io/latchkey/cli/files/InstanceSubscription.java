@@ -93,6 +93,10 @@ final class InstanceSubscription {
         return !grayVersions.isEmpty();
     }
 
+    boolean isGray(String key) {
+        return grayVersions.containsKey(key);
+    }
+
     /** Replaces the values with the published ones. This does not register an instance. */
     void loadPublished(ApiClient client) throws InterruptedException {
         Set<String> unconfirmed = heldKeys();

@@ -83,7 +83,6 @@ final class SyncTarget implements AutoCloseable {
         }
         Set<String> suffixes =
                 new HashSet<>(RemoteValues.read(client, name).byKey().keySet());
-        boolean published = suffixes.contains("");
         subscription.values().keySet().stream() // These include the keys that a gray release adds.
                 .filter(each -> each.startsWith(name.key()))
                 .forEach(each -> suffixes.add(each.substring(name.key().length())));
@@ -95,7 +94,7 @@ final class SyncTarget implements AutoCloseable {
         } else if (suffixes.contains("") || !DirectoryMirror.exists(dir)) {
             from = new KeyName(
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
-            single = new FileMirror(singleFile().toAbsolutePath(), key, !published && !Files.exists(singleFile()));
+            single = new FileMirror(singleFile().toAbsolutePath(), key);
         }
         return true;
     }
@@ -135,7 +134,7 @@ final class SyncTarget implements AutoCloseable {
             }
         });
         if (single != null) {
-            revertUnpublished(single, values, subscription.hasGrayChanges());
+            revertUnpublished(single, values, subscription.isGray(from.key() + single.key()));
         }
         return values;
     }
@@ -149,9 +148,10 @@ final class SyncTarget implements AutoCloseable {
             }
         } else if (!gray) {
             beforeGray = null;
-            mirror.retain();
-        } else if (beforeGray == null && !mirror.isProvisional() && !mirror.isEmpty()) {
-            beforeGray = Files.readAllBytes(mirror.file());
+            mirror.setProvisional(false);
+        } else if (beforeGray == null && !mirror.isProvisional()) {
+            mirror.setProvisional(mirror.isEmpty());
+            beforeGray = mirror.isProvisional() ? null : Files.readAllBytes(mirror.file());
         }
     }
 

@@ -490,6 +490,47 @@ class SyncCommandTest {
     }
 
     @Test
+    void file_that_is_created_after_an_aborted_gray_release_is_not_deleted() throws Exception {
+        Path file = dir.resolve("motd");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            server.runOk("gray", "start", "web/motd", "first", "--label", "zone=a");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/motd", file.toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                Waiting.until("the file exists", () -> Files.isRegularFile(file));
+                server.runOk("gray", "abort", "web", "1");
+                Waiting.until("the file is deleted", () -> !Files.exists(file));
+                Files.writeString(file, "by the operator");
+                server.runOk("gray", "start", "web/motd", "second", "--label", "zone=a");
+                Waiting.until("the gray value arrives", () -> file.toFile().length() == "second".length());
+            } finally {
+                sync.stop();
+            }
+            assertThat(file).hasContent("by the operator");
+        }
+    }
+
+    @Test
+    void gray_release_of_another_key_does_not_revert_the_file_of_a_deleted_key() throws Exception {
+        Path file = Files.writeString(dir.resolve("motd"), "old");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            server.runOk("put", "web/motd", "newer");
+            server.runOk("gray", "start", "web/motd.short", "gray", "--label", "zone=a");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/motd", file.toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                sync.awaitOutput("is in sync");
+                server.runOk("rm", "web/motd", "--yes");
+            } finally {
+                sync.stop();
+            }
+            assertThat(file).hasContent("newer");
+        }
+    }
+
+    @Test
     void file_of_an_unpublished_key_does_not_keep_an_aborted_gray_value() throws Exception {
         Path file = Files.writeString(dir.resolve("motd"), "by the installation");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
