@@ -81,7 +81,7 @@ export function ZnodesPage() {
     ${answer && html`<div class="columns">
       <div class="part">
         <section class="panel"><h2>${t('tree.data')}</h2>
-          <${ZnodeData} key=${`${path} ${editing}`} path=${path} content=${answer.data === null ? null : { value: answer.data, encoding: answer.encoding ?? 'utf-8' }}
+          <${ZnodeData} key=${`${path} ${answer.stat.czxid} ${editing}`} path=${path} content=${answer.data === null ? null : { value: answer.data, encoding: answer.encoding ?? 'utf-8' }}
             version=${answer.stat.version} editing=${editing} onSaved=${refresh} /></section>
         <section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
           <ul class="rules mono">${answer.children.map(name =>
