@@ -47,8 +47,13 @@ export async function changePassword(old, fresh) {
   await changed;
 }
 
+/** The longest time for which an unresponsive remote cluster delays the sign-out. */
+const REMOTE_SIGN_OUT_MS = 3000;
+
 /** Reloads the page to clear all of the user's data. */
 export async function signOut() {
+  // The next user of the browser would inherit the remote sessions. Ending them requires the local session.
+  await Promise.race([api.signOutOfClusters().catch(() => {}), new Promise(go => { setTimeout(go, REMOTE_SIGN_OUT_MS); })]);
   await api.signOut();
   location.reload();
 }

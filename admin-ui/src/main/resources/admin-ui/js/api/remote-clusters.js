@@ -24,3 +24,8 @@ export async function signOutOfCluster(cluster) {
   remoteTokens.delete(clusterPath(cluster));
   await send('POST', `${clusterPath(cluster)}/sign-out`, json({}));
 }
+
+export async function signOutOfClusters() {
+  const { clusters } = await send('GET', '/clusters');
+  await Promise.allSettled(clusters.map(one => signOutOfCluster(one.name)));
+}

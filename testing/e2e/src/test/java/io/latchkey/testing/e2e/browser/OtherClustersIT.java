@@ -72,6 +72,38 @@ class OtherClustersIT {
     }
 
     @Test
+    void signing_out_also_ends_the_session_in_a_remote_cluster(@TempDir Path dir) throws Exception {
+        Path[] of = {Files.createDirectory(dir.resolve("home")), Files.createDirectory(dir.resolve("staging"))};
+        try (Cluster staging = Cluster.startedWithHttp(of[1], 1, "adminKeyRequired: false");
+                Cluster home = Cluster.startedWithHttp(
+                        of[0], 1, "adminKeyRequired: false\n  otherClusters: {staging: '" + staging.api(1) + "'}");
+                Browser browser = new Browser()) {
+            for (Cluster cluster : new Cluster[] {home, staging}) {
+                ConcurrentEditor editor = new ConcurrentEditor(cluster.api(1));
+                editor.publish("orders", "pool.max", "10");
+                editor.createAdministrator("eve", PASSWORD);
+            }
+            browser.open(home.api(1) + "/#/config/orders?tab=compare");
+            signIn(browser, ".door");
+            browser.click("button.enter", "Sign in to staging");
+            signIn(browser, "dialog");
+            browser.see("button.plain", "Sign out");
+
+            browser.click("#account");
+            browser.click("#sign-out");
+            signIn(browser, ".door");
+            browser.see("button.enter", "Sign in to staging");
+        }
+    }
+
+    private static void signIn(Browser browser, String form) {
+        browser.fill(form + " input[name=user]", "eve");
+        browser.fill(form + " input[name=password]", PASSWORD);
+        browser.press(Keys.ENTER);
+        browser.awaitAbsent(form, "");
+    }
+
+    @Test
     @Tag("long")
     void values_are_shown_and_drafts_are_saved_on_a_server_without_batch_operations(@TempDir Path dir)
             throws Exception {
