@@ -513,15 +513,17 @@ class SyncCommandTest {
 
     @Test
     void gray_release_of_another_key_does_not_revert_the_file_of_a_deleted_key() throws Exception {
-        Path file = Files.writeString(dir.resolve("motd"), "old");
+        Path file = dir.resolve("motd");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.runOk("put", "web/other", "1");
-            server.runOk("put", "web/motd", "newer");
-            server.runOk("gray", "start", "web/motd.short", "gray", "--label", "zone=a");
+            server.runOk("put", "web/motd", "old");
             BackgroundCommand sync = new BackgroundCommand(
                     "sync", "web/motd", file.toString(), "--label", "zone=a", "--api", server.api());
             try {
                 sync.awaitOutput("is in sync");
+                server.runOk("gray", "start", "web/motd/short", "gray", "--label", "zone=a");
+                server.runOk("put", "web/motd", "newer");
+                Waiting.until("the value arrives", () -> file.toFile().length() == "newer".length());
                 server.runOk("rm", "web/motd", "--yes");
             } finally {
                 sync.stop();
