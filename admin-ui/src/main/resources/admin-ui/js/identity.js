@@ -23,6 +23,7 @@ export async function refreshIdentity() {
   ssoAvailable.value = answer.provider;
   signInNeeded.value = answer.signInRequired && !answer.signedIn;
   if (signInNeeded.value) return;
+  if (me.value?.name !== answer.name) api.remoteTokens.clear();
   me.value = answer;
   for (const go of waiting.splice(0)) go();
 }
@@ -52,7 +53,7 @@ const REMOTE_SIGN_OUT_MS = 3000;
 
 /** Reloads the page to clear all of the user's data. */
 export async function signOut() {
-  // The next user of the browser would inherit the remote sessions. Ending them requires the local session.
+  // Ending the remote sessions requires the local one.
   await Promise.race([api.signOutOfClusters().catch(() => {}), new Promise(go => { setTimeout(go, REMOTE_SIGN_OUT_MS); })]);
   await api.signOut();
   location.reload();

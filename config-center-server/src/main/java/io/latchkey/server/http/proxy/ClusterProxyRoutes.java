@@ -16,6 +16,7 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.http.support.Responses;
 import io.latchkey.server.http.support.TrustedProxies;
+import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.tls.ClientTls;
 import io.netty.handler.codec.http.cookie.ClientCookieDecoder;
 import io.vertx.core.Future;
@@ -149,7 +150,8 @@ public final class ClusterProxyRoutes {
                     "only namespace operations are proxied, excluding event streams; send this request directly to "
                             + address);
         }
-        return new ProxyTarget(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN));
+        String user = TokenFormat.hash(request.caller().identity().toString());
+        return new ProxyTarget(config.proxies(), name, address, "/api/v1/" + there, operation.equals(SIGN_IN), user);
     }
 
     /** Returns this event loop's client. The first call reads a file. */
@@ -167,11 +169,21 @@ public final class ClusterProxyRoutes {
         return created;
     }
 
-    /** A proxied call to one operation of one cluster. */
-    private record ProxyTarget(TrustedProxies proxies, String name, URI address, String path, boolean signsIn) {
+    /**
+     * A proxied call to one operation of one cluster.
+     *
+     * @param user a hash of the local caller's identity
+     */
+    private record ProxyTarget(
+            TrustedProxies proxies, String name, URI address, String path, boolean signsIn, String user) {
         /** Returns this cluster's cookie from among those of all clusters. */
         private String cookie() {
             return HttpAuthenticator.COOKIE + "-" + name;
+        }
+
+        /** Returns the cookie that identifies the local user who signed in, so that the browser's next user cannot continue. */
+        private String userCookie() {
+            return "latchkey-user-" + name;
         }
 
         RequestOptions options(HttpServerRequest requested, String sender) {
@@ -189,9 +201,10 @@ public final class ClusterProxyRoutes {
             }
             String token = requested.getHeader(TOKEN);
             Cookie session = requested.getCookie(cookie());
+            Cookie owner = requested.getCookie(userCookie()); // Earlier releases do not set it.
             if (token != null) {
                 options.putHeader("Authorization", "Bearer " + token);
-            } else if (session != null) {
+            } else if (session != null && (owner == null || owner.getValue().equals(user))) {
                 options.putHeader("Cookie", HttpAuthenticator.COOKIE + "=" + session.getValue());
             }
             return options;
@@ -213,11 +226,13 @@ public final class ClusterProxyRoutes {
             for (String line : answer.cookies()) {
                 var given = ClientCookieDecoder.LAX.decode(line);
                 if (given != null && given.name().equals(HttpAuthenticator.COOKIE)) {
-                    response.addCookie(Cookie.cookie(cookie(), given.value())
-                            .setHttpOnly(true)
-                            .setSecure(proxies.isSecure(requested))
-                            .setSameSite(CookieSameSite.STRICT)
-                            .setMaxAge(given.maxAge()));
+                    for (Cookie set :
+                            List.of(Cookie.cookie(cookie(), given.value()), Cookie.cookie(userCookie(), user))) {
+                        response.addCookie(set.setHttpOnly(true)
+                                .setSecure(proxies.isSecure(requested))
+                                .setSameSite(CookieSameSite.STRICT)
+                                .setMaxAge(given.maxAge()));
+                    }
                 }
             }
             response.setChunked(answer.getHeader("Content-Length") == null && answer.statusCode() != 204);

@@ -12,9 +12,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +97,30 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
                 .contains("latchkey-session-staging=;", "Max-Age=0");
         assertThat(getLocal(REMOTE + "namespaces", "Cookie", cookie).statusCode())
                 .isEqualTo(401);
+    }
+
+    @Test
+    void remote_session_is_not_used_for_another_local_user() {
+        JsonObject administrator = new JsonObject().put("password", PASSWORD).put("roles", List.of("admin"));
+        String uma = basic("uma", PASSWORD);
+        HttpRequest.BodyPublisher body = BodyPublishers.ofString(administrator.encode());
+        home.send(home.request("/api/v1/access/users/uma")
+                .header("Content-Type", "application/json")
+                .PUT(body));
+        home.send(home.request("/api/v1/access/users/val")
+                .headers("Content-Type", "application/json", "Authorization", uma)
+                .PUT(body));
+        JsonObject ann = new JsonObject().put("user", "ann").put("password", PASSWORD);
+        String cookies =
+                home.post(REMOTE + "sign-in", ann, "Authorization", uma).headers().allValues("Set-Cookie").stream()
+                        .map(cookie -> cookie.substring(0, cookie.indexOf(';')))
+                        .collect(Collectors.joining("; "));
+        Function<String, HttpResponse<String>> readAs = authorization -> home.send(
+                home.request(REMOTE + "namespaces").headers("Cookie", cookies, "Authorization", authorization));
+
+        assertThat(readAs.apply(uma).statusCode()).isEqualTo(200);
+        assertThat(json(readAs.apply(basic("val", PASSWORD))).getString("type"))
+                .isEqualTo("urn:latchkey:problem:sign-in-there");
     }
 
     @Test
