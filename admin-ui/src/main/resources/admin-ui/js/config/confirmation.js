@@ -105,7 +105,7 @@ function Warnings({ change, state }) {
       ${decision.invalid && t('change.invalid')}<${FindingList} findings=${findings} withKeys /></div>`
     }
     <div class="change-warnings" tabindex="0" role="group" aria-label=${t('change.warnings')}>
-      ${change.whole && !ns.includes('/') && html`<${PartialReadWarning} ns=${ns} message="change.partial" />`}
+      ${change.whole && !ns.includes('/') && html`<${PartialReadWarning} ns=${ns} message=${t('change.partial', { ns })} />`}
       <${ValueWarnings} steps=${chosen} />
       ${partial && html`<${Acknowledge} name="partial" text=${partial} />`}
       ${

@@ -4,7 +4,7 @@ import { usePermission } from '../hooks/permission.js';
 import { t } from '../i18n.js';
 
 /** @param {{ns: string, message?: string}} props `ns`: a namespace of this cluster */
-export function PartialReadWarning({ ns, message = 'namespace.partial' }) {
+export function PartialReadWarning({ ns, message = t('namespace.partial', { ns }) }) {
   const { allowed, because } = usePermission('read', `config:${ns}`);
-  return !allowed && because !== '' && html`<p class="banner warn" role="status">${t(message, { ns })}</p>`;
+  return !allowed && because !== '' && html`<p class="banner warn" role="status">${message}</p>`;
 }
