@@ -36,6 +36,7 @@ public final class IdentityRecorder {
     private final IdentityGate gate;
     private final long unusedClusterId;
     private final boolean restored;
+    private final boolean startedWithHistory;
     private final AtomicBoolean storing = new AtomicBoolean();
     private ServerIdentity identity;
     private KnownCommits commits;
@@ -69,6 +70,7 @@ public final class IdentityRecorder {
             commits = commits.withProposalAfter(previous, proposal);
             previous = proposal.zxid();
         }
+        startedWithHistory = disk.currentEpoch() > 0;
         restored = RestoreMarker.firstRequest(tree) != null && zab.history().last() == tree.zxid();
         if (restored) {
             commits = commits.withEpochAfter(RestoreMarker.sourceZxid(tree), Zxid.epoch(tree.zxid()));
@@ -165,7 +167,7 @@ public final class IdentityRecorder {
         return new IdentityReport(
                 gate.own().owner(),
                 identity.cluster(),
-                identity.server() == 0,
+                startedWithHistory && identity.server() == 0, // Otherwise it came from a leader that the gate admitted.
                 restored && identity.server() == 0,
                 zab.currentEpoch() > 0 ? zab.acceptedEpoch() : 0,
                 servingEpoch,

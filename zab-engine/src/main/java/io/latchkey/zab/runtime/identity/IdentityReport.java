@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the server that the directory belonged to at startup, or 0 if that is unknown
  * @param cluster the durable cluster ID, or 0 if there is none
- * @param unrecorded whether the data has never served under a release that records its identity
+ * @param unrecorded whether the server started with data that has never served under a release that records its
+ *     identity
  * @param restored whether such data comes from a restore or an import, and has not changed since
  * @param acceptedEpoch 0 if the server has no history
  * @param servingEpoch the epoch in which the server serves, or 0

@@ -3,10 +3,13 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.DurableState;
+import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Waiting;
+import io.latchkey.zab.runtime.peers.PeerCodec;
+import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.KnownCommits;
 import io.latchkey.zab.storage.MemoryStorage;
@@ -15,6 +18,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,11 +45,7 @@ class ConflictingHistoryTest {
     @Test
     void restarted_server_rejects_a_snapshot_that_skips_its_commit() throws IOException {
         long zxid = continueWithoutCommittedWrite();
-        Waiting.until(() -> {
-            ensemble.requestUntilDone(ensemble.member(3), new Request.Sync());
-            return IntStream.of(2, 3)
-                    .allMatch(id -> ensemble.member(id).server().status().lastSnapshotZxid() > zxid);
-        });
+        awaitSnapshotsAfter(zxid, 2, 3);
         assertKeeps(zxid);
     }
 
@@ -95,6 +95,35 @@ class ConflictingHistoryTest {
                 .isNotNull();
     }
 
+    @Test
+    void interrupted_synchronization_of_an_empty_disk_does_not_hide_a_lost_quorum() {
+        long zxid = commitWithoutServer3();
+        ensemble.start(1);
+        ensemble.start(3);
+        awaitSnapshotsAfter(zxid, 1, 3);
+        AtomicBoolean interrupted = new AtomicBoolean();
+        ensemble.network.tap((from, to, frame) -> {
+            if (from == 2
+                    && PeerCodec.decode(frame) instanceof PeerFrame.CoreMessage core
+                    && core.message() instanceof Message.Ack) { // The leader would otherwise readmit server 2.
+                ensemble.network.isolate(2);
+                interrupted.set(true);
+            }
+        });
+        ensemble.replaceDisk(2);
+        ensemble.start(2);
+        Waiting.until(interrupted::get);
+        ensemble.kill(1);
+        ensemble.kill(3);
+        ensemble.replaceDisk(3);
+        ensemble.network.heal(2);
+
+        ensemble.start(3);
+        ReplicatedServer survivor = ensemble.start(1).server();
+        Waiting.until(() -> survivor.dataConflict() != null || survivor.isQuorumLost());
+        assertThat(survivor.dataConflict()).isNull();
+    }
+
     private long commitWithoutServer3() {
         ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - (earlierRelease ? 1 : 0));
         ensemble.start();
@@ -117,6 +146,14 @@ class ConflictingHistoryTest {
         ensemble.start(2);
         ensemble.requestUntilDone(ensemble.start(3), new Request.Sync());
         return zxid;
+    }
+
+    private void awaitSnapshotsAfter(long zxid, int... ids) {
+        Waiting.until(() -> {
+            ensemble.requestUntilDone(ensemble.member(3), new Request.Sync());
+            return IntStream.of(ids)
+                    .allMatch(id -> ensemble.member(id).server().status().lastSnapshotZxid() > zxid);
+        });
     }
 
     private void replaceDiskOfServer2(long epoch) throws IOException {
