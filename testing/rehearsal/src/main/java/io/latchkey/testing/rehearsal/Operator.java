@@ -359,10 +359,7 @@ final class Operator {
                 "latchkey status" + onSurvivor + " 2>&1 | grep 'server " + survivor + ", which has the only copy'");
         monitoring.beforeRepair();
         cluster.run("latchkey backup survivor.backup --without-leader" + onSurvivor);
-        for (int id : lost) {
-            cluster.stop(id, false);
-        }
-        erase(List.of(survivor));
+        erase(SERVERS); // The survivor may have sent its data to the others before it stopped leading.
         cluster.run("sed -i '/^  address: 0.0.0.0/d'" + config);
         cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
         cluster.start(SERVERS);
