@@ -138,9 +138,12 @@ class TokenRotationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_binding_of_an_earlier_release_belongs_to_the_secret_of_its_time() {
+    void a_binding_of_an_earlier_release_belongs_to_the_secret_of_its_time() throws Exception {
         JsonObject first = create(admin, SERVICE);
         String early = leaseWithoutSecretVersion(first);
+        // In a real cluster, an upgrade separates such a binding from the next rotation.
+        long boundMs = System.currentTimeMillis();
+        Waiting.until("the binding's millisecond has passed", () -> System.currentTimeMillis() > boundMs);
         JsonObject second = ok(rotate(admin, first));
         String late = leaseWithoutSecretVersion(second);
 
