@@ -36,6 +36,7 @@ class ClientCachesAfterRestoreTest {
     Path dir;
 
     private final Map<Integer, Map<Setting<?>, String>> ports = new TreeMap<>();
+    private long wallClockMs;
 
     private ConfigClient client() {
         String servers = String.join(
@@ -68,10 +69,13 @@ class ClientCachesAfterRestoreTest {
         }
     }
 
+    /** Uses its own clock, because embedded servers hold elections faster than the real one advances the epoch. */
     private void restore(Path backup, String history) throws Exception {
+        wallClockMs += Duration.ofMinutes(1).toMillis();
         for (int id : ports.keySet()) {
             Path to = data(id, history);
-            new BackupRestore(line -> {}).run(backup, to, to, new BackupRestore.Options(null, true, false));
+            new BackupRestore(line -> {}, () -> wallClockMs)
+                    .run(backup, to, to, new BackupRestore.Options(null, true, false));
         }
     }
 

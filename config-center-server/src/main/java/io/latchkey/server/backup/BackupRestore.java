@@ -34,7 +34,8 @@ public final class BackupRestore {
         this(progress, WallClock::nowMs);
     }
 
-    BackupRestore(ProgressListener progress, LongSupplier wallClockMs) {
+    /** @param wallClockMs the clock that the first epoch depends on; see {@link RestoreMarker#epoch} */
+    public BackupRestore(ProgressListener progress, LongSupplier wallClockMs) {
         this.progress = progress;
         this.wallClockMs = wallClockMs;
     }

@@ -295,7 +295,7 @@ final class ModelServer implements AutoCloseable {
         storage = MemoryStorage.empty();
         try {
             Path directory = Files.createTempDirectory("latchkey-model");
-            new BackupRestore(line -> {})
+            new BackupRestore(line -> {}, clock::wallMs)
                     .run(
                             new BackupSource.OfStream(new ByteArrayInputStream(backup), "backup"),
                             directory,
