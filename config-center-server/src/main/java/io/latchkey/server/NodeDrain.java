@@ -49,7 +49,8 @@ final class NodeDrain {
     Future<Void> run() {
         return view.started()
                 .compose(started -> transferLeadership())
-                .compose(transferred -> drainPorts())
+                .compose(transferred -> stopAccepting())
+                .compose(closed -> drainPorts())
                 .onComplete(done -> view.detach());
     }
 
@@ -67,11 +68,18 @@ final class NodeDrain {
                         || peers.all().isEmpty());
     }
 
-    private Future<Void> drainPorts() {
+    /**
+     * Must finish before the drain makes clients reconnect. Closing a socket resets the connections in its backlog,
+     * which leaves their requests with an unknown outcome.
+     */
+    private Future<Void> stopAccepting() {
         AcceptedConnections connections = AcceptedConnections.of(view.vertx());
-        if (connections != null) {
-            connections.stopAccepting();
-        }
+        return connections == null
+                ? Future.succeededFuture()
+                : await(TOTAL_MS, connections.stopAccepting()::isComplete);
+    }
+
+    private Future<Void> drainPorts() {
         http.drain();
         Future<?> drained = clients.drain();
         BooleanSupplier responded = () -> drained.isComplete() && !http.isBusy();

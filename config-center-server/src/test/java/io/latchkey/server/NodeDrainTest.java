@@ -8,6 +8,8 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.testing.SlowLink;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.CheckedHttpClient;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +77,7 @@ class NodeDrainTest {
                 }
                 awaitProgress();
 
+                delayAcceptor(nodes.vertx(stopped));
                 Waiting.get(nodes.node(stopped).drain().toCompletionStage());
                 nodes.stop(stopped);
 
@@ -112,6 +116,13 @@ class NodeDrainTest {
                         .startsWith("HTTP/1.1 200");
             }
         }
+    }
+
+    /** Keeps the listening sockets open for a while, as on a busy machine. Closing one resets its backlog. */
+    private static void delayAcceptor(Vertx vertx) {
+        ((VertxInternal) vertx)
+                .acceptorEventLoopGroup()
+                .execute(() -> LockSupport.parkNanos(Duration.ofMillis(200).toNanos()));
     }
 
     private static HttpResponse<String> put(HttpClient http, URI key, int value) throws Exception {

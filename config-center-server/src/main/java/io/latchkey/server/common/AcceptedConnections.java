@@ -21,6 +21,8 @@ import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringIoHandlerConfig;
 import io.netty.channel.uring.IoUringIoOps;
 import io.netty.util.concurrent.ThreadAwareExecutor;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
@@ -36,6 +38,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -143,13 +146,26 @@ public final class AcceptedConnections {
         return queues.values().stream().mapToInt(AcceptQueue::size).sum();
     }
 
-    /** Closes the listening sockets of the guarded ports. Unlike in Vert.x, their connections stay open. */
-    public void stopAccepting() {
-        listeners.forEach((port, listener) -> {
-            if (policies.containsKey(port)) {
-                listener.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
-            }
-        });
+    /**
+     * Closes the listening sockets of the guarded ports. Unlike in Vert.x, their connections stay open.
+     *
+     * @return completes on the acceptor thread, once the kernel refuses new connections
+     */
+    public Future<?> stopAccepting() {
+        return Future.all(listeners.entrySet().stream()
+                .filter(listener -> policies.containsKey(listener.getKey()))
+                .map(listener -> close(listener.getValue()))
+                .toList());
+    }
+
+    private static Future<Void> close(Channel listener) {
+        Promise<Void> released = Promise.promise();
+        // With io_uring and Java's selectors, the socket is released only in the event loop's next turn.
+        listener.close()
+                .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE)
+                .addListener(
+                        closed -> listener.eventLoop().schedule(() -> released.complete(), 1, TimeUnit.MILLISECONDS));
+        return released.future();
     }
 
     /** Returns the process's file descriptor budget, shared by all guarded ports. */
