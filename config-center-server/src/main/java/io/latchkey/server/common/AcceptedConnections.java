@@ -163,8 +163,9 @@ public final class AcceptedConnections {
         // With io_uring and Java's selectors, the socket is released only in the event loop's next turn.
         listener.close()
                 .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE)
-                .addListener(
-                        closed -> listener.eventLoop().schedule(() -> released.complete(), 1, TimeUnit.MILLISECONDS));
+                .addListener(closed -> {
+                    Object unused = listener.eventLoop().schedule(() -> released.complete(), 1, TimeUnit.MILLISECONDS);
+                });
         return released.future();
     }
 
