@@ -18,6 +18,7 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestCredential;
 import io.latchkey.server.http.support.RequestLimiter;
@@ -29,7 +30,6 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -60,11 +60,10 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
     private void changes(ApiRequest request) {
         long lastEventZxid = lastEventZxid(request.query("after"));
         int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
-        ChangePoll poll =
-                new ChangePoll(request.loop(), hub, request.namespace(), request.caller(), lastEventZxid, waitMs > 0);
+        ChangePoll poll = new ChangePoll(request, hub, lastEventZxid, waitMs > 0);
         RequestLimiter.beginWaiting(request.context());
         RequestLimiter.onComplete(request.context(), anonymous.addPoll(request.namespace()));
-        request.respond(poll.begin().map(body -> new ApiResponse(200, Map.of(), body)));
+        poll.begin();
         Vertx vertx = request.context().vertx();
         long timer = vertx.setTimer(waitMs == 0 ? WAIT_MS_MAX : waitMs, over -> poll.complete());
         RequestLimiter.onComplete(request.context(), () -> {
@@ -135,41 +134,32 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         /** A constant, because {@link ChangeSet#encode} caches the encoding by the identity of the function. */
         private static final ConfigReader.Encoding<Buffer> BODY = new ConfigReader.Encoding<>(ChangePoll::encode);
 
-        private final HttpLoopContext loop;
+        private final ApiRequest request;
         private final SubscriptionDispatcher hub;
         private final String namespace;
-        private final AuthenticatedCaller caller;
         private final ChangeSubscription feed;
-        private final Promise<Buffer> answer = Promise.promise();
         private final boolean first;
         private final boolean waits;
         private long lastEventZxid;
+        private boolean done;
 
         /**
          * @param lastEventZxid the zxid up to which the client is current, or -1 to request a starting point
          * @param waits whether to wait for future changes
          */
-        ChangePoll(
-                HttpLoopContext loop,
-                SubscriptionDispatcher hub,
-                String namespace,
-                AuthenticatedCaller caller,
-                long lastEventZxid,
-                boolean waits) {
+        ChangePoll(ApiRequest request, SubscriptionDispatcher hub, long lastEventZxid, boolean waits) {
             this.waits = waits;
-            this.loop = loop;
+            this.request = request;
             this.hub = hub;
-            this.namespace = namespace;
-            this.caller = caller;
+            this.namespace = request.namespace();
             this.lastEventZxid = lastEventZxid;
             this.first = lastEventZxid < 0;
             this.feed = new ChangeSubscription(hub, namespace, this, lastEventZxid);
         }
 
-        /** Completes with the changes of one transaction, or with none after {@link #complete}. */
-        Future<Buffer> begin() {
+        /** Responds with the changes of one transaction, or with none after {@link #complete}. */
+        void begin() {
             hub.add(feed);
-            return answer.future();
         }
 
         /** Completes the poll after a timeout or a disconnect. */
@@ -184,34 +174,40 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         }
 
         private void answer(Buffer body) {
-            if (answer.tryComplete(body)) {
+            respond(Future.succeededFuture(new ApiResponse(200, Map.of(), body)));
+        }
+
+        /** Must not retain the response, because only one copy of equal bodies is charged while they are sent. */
+        private void respond(Future<ApiResponse> response) {
+            if (!done) {
+                done = true;
                 hub.remove(feed);
+                request.respond(response);
             }
         }
 
         private static Buffer encode(long zxid, JsonArray changes, boolean restart, boolean complete) {
-            return new JsonObject()
+            return JsonEncoder.encode(new JsonObject()
                     .put("zxid", ApiJson.zxid(zxid))
                     .put("restart", restart)
                     .put("complete", complete)
-                    .put("changes", changes)
-                    .toBuffer();
+                    .put("changes", changes));
         }
 
         @Override
         public boolean isFull() {
-            return answer.future().isComplete();
+            return done;
         }
 
         @Override
         public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
-            return loop.reader(tree, caller).readable(namespace, changes);
+            return request.loop().reader(tree, request.caller()).readable(namespace, changes);
         }
 
         @Override
         public void send(ChangeSet changes) {
             lastEventZxid = changes.zxid();
-            answer(loop.reader(changes.tree(), caller).encode(namespace, changes, BODY));
+            answer(request.loop().reader(changes.tree(), request.caller()).encode(namespace, changes, BODY));
         }
 
         private static Buffer encode(ChangeSet changes, ConfigReader.Values values) {
@@ -232,8 +228,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         @Override
         public void sendSnapshot(DataTree tree) {
             if (feed.isLost(tree)) {
-                hub.remove(feed);
-                answer.tryFail(ProblemException.withheld(Withheld.DATA_LOST, namespace));
+                respond(Future.failedFuture(ProblemException.withheld(Withheld.DATA_LOST, namespace)));
                 return;
             }
             lastEventZxid = tree.zxid();

@@ -7,6 +7,9 @@ import io.latchkey.testing.e2e.ExtremeRequests.Request;
 import io.latchkey.testing.e2e.HttpRequests.Operation;
 import io.latchkey.testing.e2e.RequestType.Sample;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +36,11 @@ class ExtremeInputIT {
     private static final int HEAP_MIB = 128;
     private static final int SHORT_BODY_BYTES = 1_000_000;
     private static final int LONG_BODY_BYTES = 4_000_000;
+
+    /** JSON needs six bytes for each of them, so the responses of the polls together exceed the heap. */
+    private static final int ESCAPED_VALUE_BYTES = 900_000;
+
+    private static final int SLOW_POLLS = 50;
 
     /** Reads come first, because writes change the stored data. */
     private static final List<String> METHOD_ORDER = List.of("get", "post", "put", "delete");
@@ -68,6 +76,38 @@ class ExtremeInputIT {
                         "compareProperties body.after: (colons|laughs).yaml",
                         "publishRelease body.changes\\[\\d\\d].key: deep",
                         "putKey body: tables.toml"));
+    }
+
+    /** Each poll encodes the change itself, but the server charges equal responses only once. */
+    @Test
+    void slow_polls_for_the_same_missed_change_share_one_response(@TempDir Path dir) throws Exception {
+        List<Socket> polls = new ArrayList<>();
+        try (MemoryHarness harness = new MemoryHarness(dir, 1, HEAP_MIB)) {
+            harness.start();
+            Sample before = harness.samples(0, 10).apply(0);
+            String namespace = MemoryHarness.NAMESPACES + "missed";
+            harness.call("PUT", namespace + "/keys/a", "\0".repeat(ESCAPED_VALUE_BYTES))
+                    .json();
+            String target = namespace + "/changes?after=" + before.zxid();
+
+            for (int i = 0; i < SLOW_POLLS; i++) {
+                Socket poll = new Socket();
+                polls.add(poll);
+                poll.setReceiveBufferSize(4_096);
+                poll.setSoTimeout((int) Waiting.DEADLINE.toMillis());
+                poll.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), harness.httpPort()));
+                poll.getOutputStream().write(HttpRequests.request("GET", target, before.token(), "", ""));
+                assertThat(new String(poll.getInputStream().readNBytes(12), ISO_8859_1))
+                        .as("poll %d of %s", i, harness)
+                        .isEqualTo("HTTP/1.1 200");
+            }
+
+            harness.assertHealthy();
+        } finally {
+            for (Socket poll : polls) {
+                poll.close();
+            }
+        }
     }
 
     @Test
