@@ -73,7 +73,7 @@ class ClusterUsersTest {
     /** Asserts the responses for a user, for tokens and for an unauthenticated client. */
     private static void expectUsers(EmbeddedNodes nodes, int id, String token, String revoked) throws Exception {
         try (ZooKeeper client = nodes.connect(id)) {
-            sync(client);
+            assertThat(trySync(client)).isZero();
             client.setData("/config/orders/a", new byte[] {1}, -1); // still allowed without authentication
         }
         assertThat(List.of(
@@ -85,11 +85,11 @@ class ClusterUsersTest {
                 .containsExactly(401, 200, 200, 401);
     }
 
-    /** Waits until the client's server has applied all earlier writes. */
-    private static void sync(ZooKeeper client) throws Exception {
+    /** Waits until the client's server has applied all earlier writes, and returns the result code. */
+    private static int trySync(ZooKeeper client) throws Exception {
         CompletableFuture<Integer> synced = new CompletableFuture<>();
         client.sync("/", (code, path, context) -> synced.complete(code), null);
-        assertThat(Waiting.get(synced)).isZero();
+        return Waiting.get(synced);
     }
 
     @Test
@@ -172,7 +172,8 @@ class ClusterUsersTest {
                 EmbeddedNodes.until(
                         "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
             }
-            EmbeddedNodes.until("the client is connected again", () -> client.getState() == ZooKeeper.States.CONNECTED);
+            // The client's state stays CONNECTED for a while after a disconnect, so only a response proves it.
+            EmbeddedNodes.until("the client is connected again", () -> trySync(client) == 0);
             assertThat(client.exists("/me", false).getEphemeralOwner()).isEqualTo(session);
         }
     }
