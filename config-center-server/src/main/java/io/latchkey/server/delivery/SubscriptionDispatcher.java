@@ -156,6 +156,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
         if (feeds.isEmpty()) {
             return;
         }
+        checkAllPermissions(); // An earlier transaction of the same batch may have changed them.
         dispatchAclChanges(committed);
         Map<String, List<KeyChange>> changes = new HashMap<>();
         for (ConfigKey key : KeyChange.touched(committed.changes())) {

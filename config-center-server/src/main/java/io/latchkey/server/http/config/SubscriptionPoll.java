@@ -72,15 +72,20 @@ final class SubscriptionPoll implements ChangeSubscriber {
         }
         waiting = waitMs > 0 && cursor.complete();
         if (!waiting) {
-            afterSync(() -> dispatcher.add(feed));
+            afterSync(this::subscribe);
         } else if (!done) {
-            dispatcher.add(feed);
+            subscribe();
         }
         // A partitioned server also has no changes, so an empty response requires the leader's confirmation.
         Vertx vertx = request.context().vertx();
         long timer = vertx.setTimer(
                 waiting ? waitMs : loop.config().limits().responseTimeoutMs(), fired -> afterSync(this::timeOut));
         RequestLimiter.onComplete(request.context(), () -> vertx.cancelTimer(timer));
+    }
+
+    private void subscribe() {
+        request.requireStillAuthorized(loop.view().tree());
+        dispatcher.add(feed);
     }
 
     private void afterSync(Runnable action) {

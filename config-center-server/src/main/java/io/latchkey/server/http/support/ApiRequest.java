@@ -15,6 +15,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -93,6 +94,17 @@ public final class ApiRequest {
     /** Returns the event loop that serves the request. */
     public HttpLoopContext loop() {
         return AuthorizationHandler.loop(context);
+    }
+
+    /**
+     * Call before a read from a tree that may be newer than the request's authorization, such as after a sync.
+     *
+     * @throws ProblemException if the caller has lost a permission since then
+     */
+    public void requireStillAuthorized(DataTree tree) {
+        if (caller().losesRuleIn(loop().policy(tree))) {
+            throw ProblemException.notServing("the caller's permissions changed during the request; retry");
+        }
     }
 
     /** @throws ProblemException if the sender may not do that */

@@ -7,10 +7,13 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestOrigin;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Caller;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The caller of a request, with the access policy at the time of the request.
@@ -49,6 +52,17 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
 
     public boolean isAllowed(Action verb, Resource target) {
         return decide(verb, target).allowed();
+    }
+
+    /** Returns whether a later policy lacks a rule that the caller has. */
+    boolean losesRuleIn(AccessPolicy later) {
+        return later != policy && !rules(later).containsAll(rules(policy));
+    }
+
+    private Set<Permission> rules(AccessPolicy of) {
+        return of.rolesOf(identity()).stream()
+                .flatMap(role -> role.rules().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the caller's permissions, for the configuration pipeline. */

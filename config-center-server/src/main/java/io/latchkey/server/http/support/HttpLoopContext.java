@@ -191,6 +191,13 @@ public record HttpLoopContext(
     }
 
     public Future<DataTree> tree(ApiRequest request) {
+        return requestedTree(request).map(tree -> {
+            request.requireStillAuthorized(tree);
+            return tree;
+        });
+    }
+
+    private Future<DataTree> requestedTree(ApiRequest request) {
         requireServing();
         String consistency = request.query(CONSISTENCY);
         if (consistency == null || consistency.equals(LOCAL)) {
