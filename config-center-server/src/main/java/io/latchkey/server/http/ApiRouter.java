@@ -243,7 +243,11 @@ final class ApiRouter {
                     RequestLimiter.retain(context, JsonBody.parsedBytes(body));
                 }
                 RequestCredential.of(context).startOperation();
-                endpoint.action().perform(new ApiRequest(context, endpoint));
+                ApiRequest request = new ApiRequest(context, endpoint);
+                if (endpoint.writes() && request.loop().view().hasServed()) {
+                    request.requireStillAuthorized(request.loop().latest()); // The body may have arrived much later.
+                }
+                endpoint.action().perform(request);
             } catch (RuntimeException e) {
                 Responses.fail(context, ProblemException.of(e, endpoint.changesData()));
             }

@@ -106,6 +106,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         ClientDescriptor requester = identifyClient(request, sources);
         boolean asItIs = "false".equalsIgnoreCase(request.query("resolvePlaceholders"));
         request.respond(contents.syncedTree().compose(tree -> {
+            request.requireStillAuthorized(tree);
             List<ClientNamespaceView> namespaces = views(tree, sources, requester).values().stream()
                     .filter(Objects::nonNull)
                     .toList();
