@@ -57,6 +57,9 @@ public abstract class LaggingFollowerTestBase {
         admin = token("admin");
         setRules("read orders/");
         reader = token("app");
+        EmbeddedNodes.until(
+                "the follower requires authentication",
+                () -> follower.get(ORDERS + "/keys").statusCode() == 401);
         assertThat(Waiting.get(send(follower.request(ORDERS + "/keys?consistency=linearizable")))
                         .statusCode())
                 .isEqualTo(200);
@@ -105,7 +108,7 @@ public abstract class LaggingFollowerTestBase {
         try {
             Waiting.get(paused);
             response = request.get();
-            setRules("read billing/");
+            setRules("write orders/");
             assertThat(leader.put(ORDERS + "/keys/password", ROTATED, "Authorization", admin)
                             .statusCode())
                     .isEqualTo(200);

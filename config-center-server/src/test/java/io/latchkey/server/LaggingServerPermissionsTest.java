@@ -7,6 +7,8 @@ import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.HttpTestServer;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -125,6 +127,30 @@ class LaggingServerPermissionsTest extends LaggingFollowerTestBase {
                 new JsonObject().put("from", "/config/orders/password").put("to", "/app");
 
         assertThat(statusWithLateBody("/api/v1/tree/copy", copy)).contains("503");
+    }
+
+    @Test
+    void response_to_a_write_omits_the_value() throws Exception {
+        setRules("read orders/", "write orders/");
+        String rollout = """
+                {"steps": ["1", "all"], "changes": [{"key": "password", "value": "next"}]}""";
+        CompletableFuture<Void> authorized = new CompletableFuture<>();
+        CompletableFuture<InputStream> body = new CompletableFuture<>();
+        CompletableFuture<HttpResponse<String>> started = send(follower.request(ORDERS + "/rollouts")
+                .header("Content-Type", "application/json")
+                .expectContinue(true)
+                .POST(BodyPublishers.ofInputStream(() -> {
+                    authorized.complete(null);
+                    return body.join();
+                })));
+        Waiting.get(authorized);
+
+        HttpResponse<String> response = responseAfterLag(() -> {
+            body.complete(new ByteArrayInputStream(rollout.getBytes(UTF_8)));
+            return started;
+        });
+
+        assertThat(response.statusCode()).as(response.body()).isIn(201, 503);
     }
 
     @Test

@@ -65,6 +65,7 @@ public record ConfigWriteService(HttpLoopContext loop) {
         // A rejection also exposes the state of the tree.
         return loop.withTimeout(loop.renderRejection(
                         loop.writer().perform(change(request, by, write)), request.caller(), write))
+                .andThen(ignored -> request.refreshPermissions())
                 .map(done -> new ConfigWriter.AppliedChange(
                         done.before(), done.after(), visible(request, write, done.warnings())))
                 .onComplete(

@@ -107,6 +107,11 @@ public final class ApiRequest {
         }
     }
 
+    /** Gives {@link #caller} its current permissions, for the response to a write, which must no longer fail. */
+    public void refreshPermissions() {
+        AuthorizationHandler.setPolicy(context, loop().policy(loop().view().tree()));
+    }
+
     /** @throws ProblemException if the sender may not do that */
     public void require(Action verb, Resource target) {
         AccessDecision decision = caller().decide(verb, target);

@@ -62,6 +62,10 @@ public final class AuthorizationHandler {
         return context.get(VISITOR);
     }
 
+    static void setPolicy(RoutingContext context, AccessPolicy policy) {
+        context.put(VISITOR, caller(context).with(policy));
+    }
+
     static HttpLoopContext loop(RoutingContext context) {
         return context.get(LOOP);
     }

@@ -242,6 +242,7 @@ public record HttpLoopContext(
 
     /** Returns what the caller may learn from the errors and warnings of its write. */
     public ConfigReader.Diagnostics diagnostics(AuthenticatedCaller caller, ConfigWrite write) {
-        return reader(view.tree(), caller).diagnostics(write.namespace(), write.suppliedKeys());
+        return reader(view.tree(), caller.with(policy(view.tree())))
+                .diagnostics(write.namespace(), write.suppliedKeys());
     }
 }
