@@ -29,13 +29,14 @@ public final class SequenceWrapDetector {
     /** Examines each new znode, because the queue of a busy lock can be empty whenever it is sampled. */
     void observe(DataTree tree, List<Change> changes) {
         for (Change change : changes) {
-            if (change instanceof Change.Created created && mayHaveHighNumber(created.path())) {
+            if (change instanceof Change.Created created
+                    && !created.path().startsWith("/latchkey/")
+                    && mayHaveHighNumber(created.path())) {
                 String parent = ZPath.parent(created.path());
                 long count = createCount(tree, parent);
                 if (count > WARNING_COUNT
                         && reported.size() < REPORTED_MAX
                         && !reported.contains(parent)
-                        && !parent.startsWith("/latchkey/")
                         && created.path().endsWith(Long.toString(Math.abs((long) (int) (count - 1))))) {
                     reported.add(parent);
                     log.warn("{}", warning(parent));
