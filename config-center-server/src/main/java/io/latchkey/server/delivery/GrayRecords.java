@@ -53,7 +53,7 @@ public final class GrayRecords implements PendingStore {
 
     private static @Nullable GrayRelease read(DataTree tree, String namespace, String name) {
         ZNode node = tree.node(GrayReleaseStore.path(namespace) + "/" + name);
-        return node == null ? null : GrayReleaseStore.release(node, namespace, name);
+        return node == null ? null : GrayReleaseStore.release(tree, node, namespace, name);
     }
 
     @Override

@@ -131,18 +131,16 @@ public final class GrayReleaseStore {
         List<GrayRelease> all = new ArrayList<>();
         for (String name : folder.childNames()) {
             ZNode node = folder.child(name);
-            GrayRelease release = node == null ? null : release(node, namespace, name);
+            GrayRelease release = node == null ? null : release(tree, node, namespace, name);
             if (release != null) {
-                // A restored rollout may have been rolled back after the backup was taken.
-                boolean restored = release.rollout() != 0 && RestoreMarker.isRestored(tree, release.zxid());
-                all.add(restored ? release.withAudience(GrayTargeting.NO_INSTANCES) : release);
+                all.add(release);
             }
         }
         all.sort(ORDER);
         return List.copyOf(all);
     }
 
-    static @Nullable GrayRelease release(ZNode node, String namespace, String name) {
+    static @Nullable GrayRelease release(DataTree tree, ZNode node, String namespace, String name) {
         byte[] data = node.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
         int format = json.getInteger("v", 0);
@@ -155,15 +153,18 @@ public final class GrayReleaseStore {
                 .map(item -> item(namespace, item))
                 .sorted(Comparator.comparing(item -> item.key().key()))
                 .toList();
+        int rollout = json.getInteger(ROLLOUT, 0);
+        // A restored rollout may have been rolled back after the backup was taken.
+        boolean withdrawn = rollout != 0 && RestoreMarker.isRestored(tree, node.mzxid());
         return new GrayRelease(
                 Integer.parseInt(name),
-                GrayTargeting.of(json),
+                withdrawn ? GrayTargeting.NO_INSTANCES : GrayTargeting.of(json),
                 json.getInteger("priority", 0),
                 Provenance.decode(json),
                 node.ctime(),
                 node.mzxid(),
                 items,
-                json.getInteger(ROLLOUT, 0));
+                rollout);
     }
 
     private static GrayRelease.Item item(String namespace, byte[] data) {
