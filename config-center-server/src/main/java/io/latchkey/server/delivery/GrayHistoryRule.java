@@ -104,7 +104,7 @@ public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule 
 
     private static @Nullable GraySummary summary(DataTree tree, String namespace, String path) {
         ZNode node = tree.node(path);
-        GrayRelease release = node == null ? null : GrayReleaseStore.release(tree, node, namespace, ZPath.name(path));
+        GrayRelease release = node == null ? null : GrayReleaseStore.stored(node, namespace, ZPath.name(path));
         return node == null || release == null ? null : GraySummary.of(release, node);
     }
 

@@ -140,7 +140,16 @@ public final class GrayReleaseStore {
         return List.copyOf(all);
     }
 
+    /** Returns the release as it is delivered. A restored rollout may have been rolled back after the backup was taken. */
     static @Nullable GrayRelease release(DataTree tree, ZNode node, String namespace, String name) {
+        GrayRelease release = stored(node, namespace, name);
+        return release != null && release.rollout() != 0 && RestoreMarker.isRestored(tree, release.zxid())
+                ? release.withAudience(GrayTargeting.NO_INSTANCES)
+                : release;
+    }
+
+    /** Returns the release as it was last written. The history needs this, because a restore is not one of its events. */
+    static @Nullable GrayRelease stored(ZNode node, String namespace, String name) {
         byte[] data = node.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
         int format = json.getInteger("v", 0);
@@ -153,18 +162,15 @@ public final class GrayReleaseStore {
                 .map(item -> item(namespace, item))
                 .sorted(Comparator.comparing(item -> item.key().key()))
                 .toList();
-        int rollout = json.getInteger(ROLLOUT, 0);
-        // A restored rollout may have been rolled back after the backup was taken.
-        boolean withdrawn = rollout != 0 && RestoreMarker.isRestored(tree, node.mzxid());
         return new GrayRelease(
                 Integer.parseInt(name),
-                withdrawn ? GrayTargeting.NO_INSTANCES : GrayTargeting.of(json),
+                GrayTargeting.of(json),
                 json.getInteger("priority", 0),
                 Provenance.decode(json),
                 node.ctime(),
                 node.mzxid(),
                 items,
-                rollout);
+                json.getInteger(ROLLOUT, 0));
     }
 
     private static GrayRelease.Item item(String namespace, byte[] data) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,21 @@ class RestoredRolloutTest {
 
         assertThat(run.inspect(ROLLOUT).json().getString("state")).isEqualTo("running");
         assertThat(percentReached()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resume", "abort"})
+    void history_keeps_the_audience_from_before_the_restore(String action) {
+        Instant exposed = Instant.ofEpochMilli(run.server.clock.wallMs());
+        letTimePass();
+
+        restoreAnd(action);
+
+        Response past = run.inspect(SHOP + "/values?at=" + exposed);
+        assertThat(past.list("activeGray"))
+                .extracting(gray -> gray.getJsonObject("audience").getInteger("percent"))
+                .as(past.text())
+                .containsExactly(100);
     }
 
     private void restoreAnd(String action) {
