@@ -233,7 +233,7 @@ public final class NodeVerticle extends VerticleBase {
     private Future<ZabServer> startPeers(Storage storage) {
         PeerConfig links = components.peers();
         if (links == null) {
-            return startEngine(storage, PeerTransport.none());
+            return createEngine(storage, PeerTransport.none()).compose(this::startEngine);
         }
         if (links.credentials().insecure()) {
             warn("peers.insecure is set: any host that can reach the peer port can join elections and modify all"
@@ -244,8 +244,10 @@ public final class NodeVerticle extends VerticleBase {
                 .onSuccess(peers -> attention.addSource("peers", peers::alerts))
                 .onSuccess(peers -> peers.startGossip(peerGossip()))
                 .onSuccess(peers -> syncGossip = peers::syncGossip)
-                .compose(peers ->
-                        startEngine(storage, peers).onSuccess(engine -> peers.startStatusExchange(statuses(engine))));
+                // Servers exchange their statuses when a link opens, which can be before the engine's start returns.
+                .compose(peers -> createEngine(storage, peers)
+                        .onSuccess(engine -> peers.startStatusExchange(statuses(engine)))
+                        .compose(this::startEngine));
     }
 
     /** Returns the gossip that servers exchange in addition to their status. */
@@ -265,15 +267,15 @@ public final class NodeVerticle extends VerticleBase {
         }
     }
 
-    /** Starts the engine, which takes ownership of the storage and the peers and closes them when it stops. */
-    private Future<ZabServer> startEngine(Storage storage, PeerTransport peers) {
-        return machine.diskLoops(vertx).compose(rings -> {
+    /** Creates the engine, which takes ownership of the storage and the peers and closes them when it stops. */
+    private Future<ReplicatedServer> createEngine(Storage storage, PeerTransport peers) {
+        return machine.diskLoops(vertx).map(rings -> {
             diskLoops = rings;
-            return startEngine(storage, peers, rings == null ? AsyncDiskIo.NONE : rings);
+            return createEngine(storage, peers, rings == null ? AsyncDiskIo.NONE : rings);
         });
     }
 
-    private Future<ZabServer> startEngine(Storage storage, PeerTransport peers, AsyncDiskIo disk) {
+    private ReplicatedServer createEngine(Storage storage, PeerTransport peers, AsyncDiskIo disk) {
         EngineConfig engineConfig = components.engine();
         ReplicatedServer created = ReplicatedServer.create(
                 engineConfig,
@@ -287,6 +289,10 @@ public final class NodeVerticle extends VerticleBase {
                 this::onEngineFailure);
         close = created;
         engine = created;
+        return created;
+    }
+
+    private Future<ZabServer> startEngine(ReplicatedServer created) {
         return startLockMonitor(created)
                 .compose(monitor -> vertx.executeBlocking(() -> {
                     Path backup = config.settings().find(Settings.BOOTSTRAP_BACKUP_FILE);

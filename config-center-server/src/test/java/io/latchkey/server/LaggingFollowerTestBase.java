@@ -46,14 +46,13 @@ public abstract class LaggingFollowerTestBase {
             nodes.start(id, all);
         }
         nodes.awaitAll();
+        nodes.awaitFeatureLevel();
         int id = nodes.awaitLeader();
         leader = new HttpTestServer(nodes, id);
         follower = new HttpTestServer(nodes, id % 3 + 1);
         leader.publish("orders", "password", "first");
         String ann = "{\"password\":\"correct horse\",\"roles\":[\"admin\"]}";
-        EmbeddedNodes.until(
-                "all servers report support for users",
-                () -> change("PUT", "users/ann", ann).statusCode() == 200);
+        assertThat(change("PUT", "users/ann", ann).statusCode()).isEqualTo(200);
         admin = token("admin");
         setRules("read orders/");
         reader = token("app");

@@ -71,11 +71,9 @@ public abstract class ThreeServerTestBase {
         }
         nodes.awaitAll();
         assertThat(nodes.http(1, "PUT", KEYS + "first").statusCode()).isEqualTo(201);
-        until(
-                "all servers report support for users",
-                () -> put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER)
-                                .statusCode()
-                        == 200);
+        nodes.awaitFeatureLevel();
+        assertThat(put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER).statusCode())
+                .isEqualTo(200);
         role("anonymous");
         for (int id : ALL) {
             sync(id);
