@@ -199,7 +199,8 @@ class PagesIT extends BrowserTestBase {
         others.publish("orders", "just-now", "1");
         open("home");
         browser.see("#timeline", "just-now");
-        browser.drag(".chart .u-over", 10, 40);
+        // The field shows whole minutes, and the ten-minute chart advances, so the selection starts well inside it.
+        browser.drag(".chart .u-over", 40, 70);
         browser.awaitAbsent("#timeline", "just-now");
         String span = "return document.querySelector('#span [name=%s]').value";
         Object from = browser.run(span.formatted("from"));
