@@ -103,6 +103,7 @@ class ClusterUsersTest {
             start(nodes, List.of(1, 2, 3));
             rollingRestart(nodes);
             nodes.awaitAll();
+            nodes.awaitFeatureLevel();
             int leader = nodes.awaitLeader();
             assertThat(nodes.http(1, "PUT", KEYS + "/a").statusCode()).isEqualTo(201);
             Stream<String> anonymousStream = EmbeddedNodes.send(
@@ -117,9 +118,7 @@ class ClusterUsersTest {
                         .as("unauthenticated request")
                         .isEqualTo(200);
             }
-            EmbeddedNodes.until(
-                    "all servers report support for users",
-                    () -> change(nodes, "PUT", "users/ann", ann).containsKey("name"));
+            assertThat(change(nodes, "PUT", "users/ann", ann).getString("name")).isEqualTo("ann");
             assertThat(anonymousStream.reduce("", String::concat))
                     .as("the complete event stream")
                     .contains("sign-in-required");

@@ -260,7 +260,7 @@ public final class EmbeddedNodes implements AutoCloseable {
     }
 
     /** Waits until every running server offers all features. Two followers may connect after both are serving. */
-    void awaitFeatureLevel() throws TimeoutException {
+    public void awaitFeatureLevel() throws TimeoutException {
         Waiting.until(
                 "all servers know the feature level of all others",
                 () -> nodes.keySet().stream()

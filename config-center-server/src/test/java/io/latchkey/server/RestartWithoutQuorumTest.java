@@ -36,14 +36,8 @@ class RestartWithoutQuorumTest {
             }
             nodes.awaitAll();
             admin.ok("PUT", "namespaces/orders/keys/pool.max", "20");
-            Waiting.until(
-                    "all servers report support for users",
-                    () -> admin.send(
-                                            "PUT",
-                                            "access/users/ann",
-                                            "{\"password\":\"ann-secret-12\",\"roles\":[\"admin\"]}")
-                                    .statusCode()
-                            < 300);
+            nodes.awaitFeatureLevel();
+            admin.ok("PUT", "access/users/ann", "{\"password\":\"ann-secret-12\",\"roles\":[\"admin\"]}");
             String token = createToken(admin).getString("token");
             JsonObject revoked = createToken(admin);
             admin.ok("DELETE", "access/tokens/" + revoked.getString("id"), "");

@@ -40,6 +40,7 @@ class ExpiryOnThreeServersTest {
             servers.add(new HttpTestServer(nodes, id));
         }
         nodes.awaitAll();
+        nodes.awaitFeatureLevel();
     }
 
     @AfterEach
@@ -58,11 +59,9 @@ class ExpiryOnThreeServersTest {
     void token_expiry_but_not_a_clock_jump_closes_sessions_and_streams_on_other_servers() throws Exception {
         HttpTestServer first = servers.get(0);
         String ann = AuthenticatedServerTestBase.user("admin").encode();
-        Waiting.until(
-                "all servers report support for users",
-                () -> first.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
-                                .statusCode()
-                        == 200);
+        assertThat(first.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
+                        .statusCode())
+                .isEqualTo(200);
         JsonObject requestBody = new JsonObject()
                 .put("name", "hourly")
                 .put("roles", new JsonArray(List.of("service")))
