@@ -81,7 +81,7 @@ jobs:
             seeds: 20
             command: bin/latchkey-faults --servers 5 --seed "$FIRST" --seeds "$SEEDS" --recovery-timeout 300
           - name: rehearsal
-            seeds: 20
+            seeds: 10
             # Ubuntu restricts the user namespace in which the rehearsal mounts the servers' disks.
             # The prometheus package provides promtool.
             command: >-

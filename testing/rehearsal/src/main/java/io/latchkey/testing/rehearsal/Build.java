@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param archive its unpacked release archive
  */
 record Build(Path sources, Path archive, Distribution servers) {
-    /** The commit from which the rehearsal upgrades. */
+    /** The commit from which the rehearsal upgrades, and to which it downgrades. */
     static final String RELEASED = "8aeeb9e63";
 
     /** Nine processes share this machine, so they do without the optimizing compiler. */

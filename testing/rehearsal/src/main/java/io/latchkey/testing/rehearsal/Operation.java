@@ -32,7 +32,8 @@ enum Operation {
     RESTORE_ONE_SERVER(Impact.INTERRUPTION, "LatchkeyDataConflict"),
     STOP_MAJORITY(Impact.OUTAGE, "LatchkeyNoLeader"),
     LOSE_TWO_DISKS(Impact.OUTAGE, "LatchkeyQuorumLost"),
-    START_EMPTY(Impact.OUTAGE, "LatchkeyMetricsAbsent");
+    START_EMPTY(Impact.OUTAGE, "LatchkeyMetricsAbsent"),
+    DOWNGRADE(Impact.NONE);
 
     /** What an operation may do to the calls of applications. */
     enum Impact {
@@ -60,11 +61,19 @@ enum Operation {
         this.alert = alert;
     }
 
-    /** Returns every operation in a random order. The upgrade is first, so that the others test this build. */
+    /**
+     * Returns every operation in a random order. The upgrade is first, so that the others test this build, and the
+     * downgrade is last, so that the earlier release must open what they stored.
+     */
     static List<Operation> plan(Random random) {
         List<Operation> plan = new ArrayList<>(List.of(values()));
-        Collections.shuffle(plan.subList(1, plan.size()), random);
+        Collections.shuffle(plan.subList(1, plan.size() - 1), random);
         return plan;
+    }
+
+    /** Returns whether the operation requires {@link Build#RELEASED}. */
+    boolean changesVersion() {
+        return this == UPGRADE || this == DOWNGRADE;
     }
 
     @Override

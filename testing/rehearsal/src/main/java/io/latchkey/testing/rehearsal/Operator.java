@@ -38,6 +38,7 @@ final class Operator {
     private final Fleet fleet;
     private final Invariants invariants;
     private final Transcript transcript;
+    private final Build released;
     private final Build latest;
     private final Random random;
     private final Set<String> deployed = new HashSet<>();
@@ -50,12 +51,14 @@ final class Operator {
             Fleet fleet,
             Invariants invariants,
             Transcript transcript,
+            Build released,
             Build latest,
             Random random) {
         this.cluster = cluster;
         this.fleet = fleet;
         this.invariants = invariants;
         this.transcript = transcript;
+        this.released = released;
         this.latest = latest;
         this.random = random;
     }
@@ -112,6 +115,7 @@ final class Operator {
                 case STOP_MAJORITY -> stopMajority(servers.subList(0, 2), monitoring);
                 case LOSE_TWO_DISKS -> loseTwoDisks(servers.subList(0, 2), servers.get(2), monitoring);
                 case START_EMPTY -> loseDataAndRestore(monitoring);
+                case DOWNGRADE -> downgrade(servers);
             }
             verify();
             monitoring.steady();
@@ -159,6 +163,21 @@ final class Operator {
             cluster.until("latchkey status");
             verify();
         }
+        deployAll();
+    }
+
+    /** Downgrades the clients first, because an older server may reject the requests of newer ones. */
+    private void downgrade(List<Integer> servers) throws IOException, InterruptedException {
+        cluster.run("latchkey leader transfer --to " + servers.get(2));
+        cluster.install(released);
+        deployAll();
+        for (int id : servers) {
+            restart(List.of(id));
+            verify();
+        }
+    }
+
+    private void deployAll() throws IOException, InterruptedException {
         for (Application application : fleet.applications) {
             deploy(application);
             fleet.awaitCalls(transcript.now());

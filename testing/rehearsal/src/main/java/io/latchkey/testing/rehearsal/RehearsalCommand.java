@@ -91,14 +91,14 @@ public final class RehearsalCommand implements Callable<Integer> {
         Cleanup cleanup = new Cleanup(() -> Cleanup.deleteTree(scratch));
         try (cleanup) {
             Build latest = Build.unpack(sources.toAbsolutePath(), scratch.resolve("latest"));
-            Build initial = latest;
-            if (operations.isEmpty() || operations.contains(Operation.UPGRADE)) {
-                System.out.println("Preparing commit " + Build.RELEASED + " for the upgrade");
-                initial = Build.unpack(Build.released(home), scratch.resolve("released"));
+            Build released = latest;
+            if (operations.isEmpty() || operations.stream().anyMatch(Operation::changesVersion)) {
+                System.out.println("Preparing the earlier release, commit " + Build.RELEASED);
+                released = Build.unpack(Build.released(home), scratch.resolve("released"));
             }
             Verdict overall = Verdict.VALID;
             for (int i = 0; i < seeds; i++) {
-                overall = overall.and(run(firstSeed + i, initial, latest));
+                overall = overall.and(run(firstSeed + i, released, latest));
             }
             return switch (overall) {
                 case VALID -> 0;
@@ -108,7 +108,12 @@ public final class RehearsalCommand implements Callable<Integer> {
         }
     }
 
-    private Verdict run(long seed, Build initial, Build latest) throws IOException, InterruptedException {
+    private boolean startsOnEarlierRelease() {
+        return operations.stream().filter(Operation::changesVersion).findFirst().orElse(Operation.UPGRADE)
+                == Operation.UPGRADE;
+    }
+
+    private Verdict run(long seed, Build released, Build latest) throws IOException, InterruptedException {
         Path directory =
                 Files.createTempDirectory(Files.createDirectories(output.toAbsolutePath()), "seed-" + seed + "-");
         System.out.println("Seed " + seed);
@@ -117,12 +122,12 @@ public final class RehearsalCommand implements Callable<Integer> {
         Invariants invariants = new Invariants(Duration.ofSeconds(waitSeconds));
         List<String> problems = new ArrayList<>();
         Transcript transcript = new Transcript(directory.resolve("transcript.log"));
-        Deployment cluster = new Deployment(initial, directory, transcript);
+        Deployment cluster = new Deployment(startsOnEarlierRelease() ? released : latest, directory, transcript);
         Cleanup cleanup = new Cleanup(cluster);
         try (cleanup;
                 transcript) {
             Fleet fleet = new Fleet(seed, home.resolve("testing/rehearsal"), cluster, transcript, invariants);
-            Operator operator = new Operator(cluster, fleet, invariants, transcript, latest, random);
+            Operator operator = new Operator(cluster, fleet, invariants, transcript, released, latest, random);
             operator.setUp();
             try (Scraper scraper = new Scraper(cluster, transcript)) {
                 for (Operation operation : operations.isEmpty() ? Operation.plan(random) : operations) {

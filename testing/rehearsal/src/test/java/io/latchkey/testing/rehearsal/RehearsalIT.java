@@ -19,13 +19,13 @@ class RehearsalIT {
         rehearse(6, List.of(Operation.REMOVE_READ_RULE, Operation.RESTART_SERVERS));
     }
 
-    /** Omits the upgrade, which builds an earlier commit and so requires the Git history. */
+    /** Omits the upgrade and the downgrade, which build an earlier commit and so require the Git history. */
     @Test
     @Tag("long")
     void applications_survive_every_operation_in_a_random_order() throws Exception {
         long seed = Long.getLong("test.seed", 6);
         List<Operation> operations = Operation.plan(new Random(seed));
-        operations.remove(Operation.UPGRADE);
+        operations.removeIf(Operation::changesVersion);
         rehearse(seed, operations);
     }
 
