@@ -23,6 +23,7 @@ final class Deployment implements Closeable {
 
     private final Transcript transcript;
     private final Map<Integer, Process> processes = new HashMap<>();
+    private final Map<Integer, Build> versions = new HashMap<>();
     private Build build;
 
     Deployment(Build build, Path directory, Transcript transcript) {
@@ -90,6 +91,11 @@ final class Deployment implements Closeable {
         return build;
     }
 
+    /** Returns whether the server was last started with the given version. */
+    boolean runs(int id, Build version) {
+        return version.equals(versions.get(id));
+    }
+
     /** Selects the version of the processes that start from now on. */
     void install(Build version) {
         build = version;
@@ -109,6 +115,7 @@ final class Deployment implements Closeable {
             Process running = processes.get(id);
             if (running == null || !running.isAlive()) {
                 transcript.note("starting server " + id);
+                versions.put(id, build);
                 processes.put(
                         id, build.servers().startServer(config(id), config(id).resolveSibling("server.log")));
             }

@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 final class Invariants {
     private record Publication(long time, String values) {}
 
-    private record Step(Operation operation, long start, long end, Set<String> deployed) {}
+    private record Step(Operation operation, long start, long end) {}
+
+    private record Restart(String application, long start, long end) {}
 
     private record EarlierReleaseStop(long start, long end, List<String> distant) {
         boolean explains(Observation failure) {
@@ -41,6 +43,7 @@ final class Invariants {
 
     private final List<Publication> publications = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
+    private final List<Restart> restarts = new ArrayList<>();
     private final List<EarlierReleaseStop> earlierReleaseStops = new ArrayList<>();
     private final Duration interruptionMax;
 
@@ -53,9 +56,13 @@ final class Invariants {
         publications.add(new Publication(time, values));
     }
 
-    /** @param deployed the applications that the operation restarted */
-    void performed(Operation operation, long start, long end, Set<String> deployed) {
-        steps.add(new Step(operation, start, end, deployed));
+    void performed(Operation operation, long start, long end) {
+        steps.add(new Step(operation, start, end));
+    }
+
+    /** Allows any wait that overlaps the time from the stop signal to the new process, because a shutdown skips turns. */
+    void restarted(String application, long start, long end) {
+        restarts.add(new Restart(application, start, end));
     }
 
     /**
@@ -137,9 +144,13 @@ final class Invariants {
                 }
                 if (seen.isFailure() && !isAllowed(seen, step.operation().impact)) {
                     result.violation(seen.end(), "during " + step.operation() + ": " + seen);
-                } else if (isTurn(seen) && !step.deployed().contains(seen.application())) {
+                } else if (isTurn(seen)) {
                     Long previous = lastTurns.put(List.of(seen.application(), seen.subject()), seen.end());
-                    long wait = seen.end() - (previous == null ? step.start() : previous);
+                    long since = previous == null ? step.start() : previous;
+                    if (wasRestarted(seen.application(), since, seen.end())) {
+                        continue;
+                    }
+                    long wait = seen.end() - since;
                     longest = Math.max(longest, wait);
                     if (wait > interruptionMax.toNanos()) {
                         result.violation(
@@ -170,6 +181,12 @@ final class Invariants {
         }
         result.verified("runs", runs.size(), 0);
         return result;
+    }
+
+    private boolean wasRestarted(String application, long from, long to) {
+        return restarts.stream()
+                .anyMatch(restart ->
+                        restart.application().equals(application) && restart.start() <= to && restart.end() >= from);
     }
 
     private boolean wasInterrupted(long from, long to) {

@@ -124,7 +124,7 @@ final class Operator {
             compareHistory(start, operation);
             monitoring.finished();
         } finally {
-            invariants.performed(operation, start, transcript.now(), Set.copyOf(deployed));
+            invariants.performed(operation, start, transcript.now());
         }
     }
 
@@ -151,18 +151,7 @@ final class Operator {
     private void upgrade(List<Integer> servers) throws IOException, InterruptedException {
         cluster.run("latchkey backup backups --keep 14 && latchkey leader transfer --to " + servers.get(2));
         cluster.install(latest);
-        List<String> distant = fleet.applications.stream()
-                .filter(application -> application.route == Route.DISTANT)
-                .map(application -> application.name)
-                .toList();
-        for (int id : servers) {
-            long stopping = transcript.now();
-            cluster.stop(id, false);
-            invariants.stoppedEarlierRelease(stopping, transcript.now(), distant);
-            cluster.start(List.of(id));
-            cluster.until("latchkey status");
-            verify();
-        }
+        replaceVersion(servers);
         deployAll();
     }
 
@@ -171,6 +160,10 @@ final class Operator {
         cluster.run("latchkey leader transfer --to " + servers.get(2));
         cluster.install(released);
         deployAll();
+        replaceVersion(servers);
+    }
+
+    private void replaceVersion(List<Integer> servers) throws IOException, InterruptedException {
         for (int id : servers) {
             restart(List.of(id));
             verify();
@@ -206,12 +199,22 @@ final class Operator {
 
     private void deploy(Application application) throws IOException, InterruptedException {
         deployed.add(application.name);
+        long start = transcript.now();
         application.deploy();
+        invariants.restarted(application.name, start, transcript.now());
     }
 
     private void restart(List<Integer> servers) throws IOException, InterruptedException {
+        List<String> distant = fleet.applications.stream()
+                .filter(application -> application.route == Route.DISTANT)
+                .map(application -> application.name)
+                .toList();
         for (int id : servers) {
+            long stopping = transcript.now();
             cluster.stop(id, false);
+            if (!cluster.runs(id, latest)) {
+                invariants.stoppedEarlierRelease(stopping, transcript.now(), distant);
+            }
             cluster.start(List.of(id));
             cluster.until("latchkey status");
         }

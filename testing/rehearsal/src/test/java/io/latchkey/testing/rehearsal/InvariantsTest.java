@@ -36,7 +36,7 @@ class InvariantsTest {
     void reports_exactly_the_violated_invariant(String name, Operation operation, String lines, String violated) {
         invariants.published(0, "old");
         invariants.published(20, "new");
-        invariants.performed(operation, 0, 100, Set.of());
+        invariants.performed(operation, 0, 100);
         List<Observation> observations = Stream.of(lines.split("; "))
                 .map(line -> Observation.parse("java", "@ " + line, 0))
                 .toList();
@@ -59,8 +59,30 @@ class InvariantsTest {
     void a_stop_of_the_earlier_release_excuses_only_a_concurrent_distant_publish(
             String application, String line, Verdict verdict) {
         invariants.stoppedEarlierRelease(10, 20, List.of("distant"));
-        invariants.performed(Operation.UPGRADE, 0, 100, Set.of());
+        invariants.performed(Operation.UPGRADE, 0, 100);
         List<Observation> observations = List.of(Observation.parse(application, "@ " + line, 0));
+
+        assertThat(invariants.check(observations, List.of()).results())
+                .filteredOn(result -> result.name().equals("availability"))
+                .extracting(CheckResult::verdict)
+                .containsExactly(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java, 20, 30, VALID",
+        "java, 20, 90, VALID",
+        "java, 0, 1, INVALID",
+        "java, 70, 90, INVALID",
+        "python, 20, 30, INVALID"
+    })
+    void a_restart_excuses_only_an_overlapping_wait_of_that_application(
+            String restarted, long start, long end, Verdict verdict) {
+        invariants.restarted(restarted, start, end);
+        invariants.performed(Operation.DOWNGRADE, 0, 100);
+        List<Observation> observations = List.of(
+                Observation.parse("java", "@ HELD 1 2 dispatcher 1", 0),
+                Observation.parse("java", "@ HELD 60 61 dispatcher 2", 0));
 
         assertThat(invariants.check(observations, List.of()).results())
                 .filteredOn(result -> result.name().equals("availability"))
