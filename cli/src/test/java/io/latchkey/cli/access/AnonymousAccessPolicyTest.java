@@ -58,10 +58,7 @@ class AnonymousAccessPolicyTest {
         };
         String[] withKey = {"--admin-key-file", key.toString()};
         closeWithoutUsers = CliRun.of("access", "close", "--yes", "--api", cluster.api());
-        Waiting.until("all servers report support for users", () -> {
-            firstUserAdded = CliRun.of(concat(add, withKey));
-            return firstUserAdded.exitCode() != ExitCode.CONFLICT;
-        });
+        firstUserAdded = CliRun.of(concat(add, withKey));
         assertThat(firstUserAdded.exitCode()).as(firstUserAdded.err()).isZero();
     }
 

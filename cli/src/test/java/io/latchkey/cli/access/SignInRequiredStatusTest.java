@@ -50,9 +50,8 @@ class SignInRequiredStatusTest {
                 "--api",
                 api
             };
-            Waiting.until(
-                    "all servers have reported their status",
-                    () -> CliRun.of(add).exitCode() == ExitCode.OK);
+            CliRun added = CliRun.of(add);
+            assertThat(added.exitCode()).as(added.err()).isZero();
             String[] status = {"access", "status", "--admin-key-file", key, "--api", api};
 
             CliRun closed = CliRun.of(status);

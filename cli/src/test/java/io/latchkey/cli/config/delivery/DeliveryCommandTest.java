@@ -148,11 +148,6 @@ class DeliveryCommandTest {
             String api = cluster.api(1);
             CliRun.of("put", "orders/pool.max", "20", "--api", api);
             awaitDelivery(api, "2 applied");
-            Waiting.until(
-                    "both peers have reported their feature level",
-                    () -> !CliRun.of("status", "-o", "json", "--api", api)
-                            .out()
-                            .matches("(?s).*\"featureLevel\" ?: ?0.*"));
 
             assertThat(gray(api, "start orders/pool.max 50 --instance shop@host --instance typo --dry-run"))
                     .contains("not connected or do not match: typo");
