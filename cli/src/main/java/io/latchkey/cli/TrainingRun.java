@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +44,7 @@ final class TrainingRun {
     /** @param cli runs one command line */
     static void run(Consumer<String[]> cli) {
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            var unused = CompletableFuture.runAsync(() -> serve(server));
+            Thread.startVirtualThread(() -> serve(server));
             String address = "localhost:" + server.getLocalPort();
             for (String command : List.of("get app/key", "get app/key -o json", "put app/key value", "ls", "status")) {
                 cli.accept((command + " --api " + address).split(" ", -1));
