@@ -115,7 +115,7 @@
         <dependency>
           <groupId>io.dropwizard.metrics</groupId>
           <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
+          <version>4.2.40</version>
           <scope>test</scope>
         </dependency>
         <dependency>

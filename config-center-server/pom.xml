@@ -186,7 +186,7 @@
           <!-- Spring Boot's parser, as the reference for YAML 1.1 scalars. -->
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
-          <version>2.4</version>
+          <version>2.7</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -238,7 +238,7 @@
         <dependency>
           <groupId>io.dropwizard.metrics</groupId>
           <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
+          <version>4.2.40</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -300,7 +300,7 @@
           <plugin>
             <groupId>org.openapitools</groupId>
             <artifactId>openapi-generator-maven-plugin</artifactId>
-            <version>7.27.0</version>
+            <version>7.29.0</version>
             <executions>
               <execution>
                 <id>java-client</id>
@@ -337,7 +337,7 @@
               <dependency>
                 <groupId>org.apache.maven</groupId>
                 <artifactId>maven-core</artifactId>
-                <version>3.10.0</version>
+                <version>3.10.3</version>
                 <exclusions>
                   <exclusion>
                     <groupId>org.apache.maven.resolver</groupId>
@@ -348,7 +348,7 @@
               <dependency>
                 <groupId>org.apache.maven</groupId>
                 <artifactId>maven-compat</artifactId>
-                <version>3.10.0</version>
+                <version>3.10.3</version>
                 <exclusions>
                   <exclusion>
                     <groupId>org.apache.maven.resolver</groupId>

@@ -126,7 +126,7 @@ public final class StatusCommand extends ApiCommand {
                                     capacity.path("httpWaitingMax"),
                                     false))
                     .filter(each -> each.max.asLong() > 0)
-                    .sorted(Comparator.comparing(Capacity::percent).reversed())
+                    .sorted(Comparator.comparingLong(Capacity::percent).reversed())
                     .forEach(each -> capacities.row(
                             node,
                             each.what,

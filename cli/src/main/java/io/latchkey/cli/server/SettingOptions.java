@@ -12,9 +12,9 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Generates a flag for each server setting from the settings table. */
 public final class SettingOptions {
-    private static final String HEADING =
+    private static final String HEADING = String.format(
             "%nSettings (also available as keys in FILE and as variables such as LATCHKEY_CLIENT_PORT;%nflags"
-                    + " override variables, which override FILE):%n";
+                    + " override variables, which override FILE):%n");
 
     private SettingOptions() {}
 
@@ -36,7 +36,7 @@ public final class SettingOptions {
                 .put(
                         UsageMessageSpec.SECTION_KEY_OPTION_LIST,
                         help -> help.optionListExcludingGroups(own)
-                                + HEADING.formatted()
+                                + HEADING
                                 + help.optionListExcludingGroups(settings));
         return command;
     }

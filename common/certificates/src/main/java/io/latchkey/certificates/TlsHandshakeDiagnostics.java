@@ -34,6 +34,7 @@ public final class TlsHandshakeDiagnostics {
     private TlsHandshakeDiagnostics() {}
 
     /** Returns a one-line reason, which never echoes data sent by the peer. */
+    @SuppressWarnings("ReferenceEquality")
     public static String describe(Throwable failure) {
         Throwable last = failure;
         X509Certificate judged = null;

@@ -280,7 +280,7 @@ public final class AuditEventRecorder {
             public String toString() {
                 String shown = Arrays.stream(kept)
                         .sorted(Comparator.comparing(TallyEntry::important)
-                                .thenComparing(TallyEntry::count)
+                                .thenComparingInt(TallyEntry::count)
                                 .reversed()
                                 .thenComparing(TallyEntry::text))
                         .limit(SHOWN_MAX)

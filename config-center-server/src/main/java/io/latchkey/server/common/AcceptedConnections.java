@@ -215,6 +215,7 @@ public final class AcceptedConnections {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public io.vertx.core.spi.transport.Transport implementation() {
             io.vertx.core.spi.transport.Transport target = transport.implementation();
             IoHandlerFactory loops =
@@ -365,6 +366,7 @@ public final class AcceptedConnections {
             return loop.deadlineNanos() != NONE && registration != null && timeouts.reach(registration, loop);
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private NoTimeoutContext unlimited(IoHandlerContext loop) {
             NoTimeoutContext known = unlimited;
             if (known == null || known.loop() != loop) {

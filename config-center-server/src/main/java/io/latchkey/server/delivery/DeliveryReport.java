@@ -20,8 +20,8 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
     private static final Comparator<ClientStatus> ORDER = Comparator.comparing(
                     (ClientStatus client) -> client.known().subscriber().application())
             .thenComparing(client -> client.known().subscriber().instance())
-            .thenComparing(client -> client.known().subscriber().client())
-            .thenComparing(client -> client.known().subscriber().feed());
+            .thenComparingLong(client -> client.known().subscriber().client())
+            .thenComparingInt(client -> client.known().subscriber().feed());
 
     /**
      * @param sinceMs when the client entered this state

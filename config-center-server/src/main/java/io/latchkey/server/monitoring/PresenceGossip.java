@@ -64,6 +64,7 @@ public final class PresenceGossip implements PeerGossip {
         this.lastCheckNanos = nanos.getAsLong() - CHECK_INTERVAL_NANOS;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void detectChanges() {
         long nowNanos = nanos.getAsLong();
         if (nowNanos - lastCheckNanos < CHECK_INTERVAL_NANOS) {

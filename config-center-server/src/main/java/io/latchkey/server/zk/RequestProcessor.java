@@ -246,6 +246,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         });
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private ClientRequest resolved(ClientRequest request) {
         if (request instanceof ClientRequest.Update r) {
             Request lasting =

@@ -30,6 +30,7 @@ record DistributedLockAdapter(Lock lock) implements InvocationHandler {
 
     /** Ignores the TTL, because session expiry releases the lock of a crashed holder. */
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (ReflectionUtils.isEqualsMethod(method)) {
             return proxy == arguments[0];

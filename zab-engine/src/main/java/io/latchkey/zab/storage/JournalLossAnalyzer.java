@@ -91,6 +91,7 @@ final class JournalLossAnalyzer {
     }
 
     /** Returns whether the proposal is a placeholder for a lost one. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isLost(Proposal proposal) {
         return !proposal.isExternal() && proposal.txn() == lost;
     }

@@ -26,6 +26,7 @@ public final class AccessRules {
      *
      * @param acl the ACL of the node being accessed
      */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean allows(List<Acl> acl, int perms, Caller caller) {
         if (caller.trusted() || acl == Acl.OPEN) {
             return true;

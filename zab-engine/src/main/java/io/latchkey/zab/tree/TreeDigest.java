@@ -74,6 +74,7 @@ public final class TreeDigest {
         return z ^ (z >>> 31);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static long acl(List<Acl> acl) {
         return acl == Acl.OPEN ? OPEN_ACL : computeAcl(acl);
     }

@@ -301,6 +301,7 @@ public final class TreeLoader {
             return last;
         }
 
+        @SuppressWarnings("ReferenceEquality")
         void leaf(StoredNode node) {
             if (materialized > 0) {
                 node(node.name(), ZNode.restored(node));

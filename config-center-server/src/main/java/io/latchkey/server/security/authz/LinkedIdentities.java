@@ -66,6 +66,7 @@ public final class LinkedIdentities {
     }
 
     /** Links two names, either of which may belong to a deleted user. */
+    @SuppressWarnings("ReferenceEquality")
     private void link(String one, String other) {
         Set<String> all = names.get(one);
         Set<String> more = names.get(other);

@@ -104,6 +104,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     }
 
     /** Sends the next required request, if any. */
+    @SuppressWarnings("ReferenceEquality")
     private void reconcile() {
         if (busy || left.isDone()) {
             return;

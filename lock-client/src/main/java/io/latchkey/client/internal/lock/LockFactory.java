@@ -184,6 +184,7 @@ public final class LockFactory {
         }
 
         /** Releases the lease if the caller is no longer waiting for it. */
+        @SuppressWarnings("ReferenceEquality")
         private static void releaseIfAbandoned(@Nullable LockLease taken, CompletableFuture<LockLease> reader) {
             var unused = reader.thenAccept(granted -> {
                 if (taken != granted) {

@@ -52,6 +52,7 @@ public final class VertxNetwork implements Network {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean isCurrent() {
         return Vertx.currentContext() == context;
     }

@@ -261,6 +261,7 @@ final class SnapshotDownload {
     }
 
     /** Deletes the second file that exists if the link failed after the snapshot was complete. */
+    @SuppressWarnings("ReferenceEquality")
     private void discardExtra(SnapshotStore.Draft baseDraft) throws IOException {
         if (result != null && result.draft() != baseDraft) {
             result.draft().discard();
@@ -299,6 +300,7 @@ final class SnapshotDownload {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void cleanUp(SnapshotStore.Draft baseDraft) {
         try {
             DownloadResult here = result;

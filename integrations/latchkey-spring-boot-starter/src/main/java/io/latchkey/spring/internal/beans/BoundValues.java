@@ -33,6 +33,7 @@ final class BoundValues {
     /** A field or property of one object, which is compared by identity. */
     private record Place(Object owner, Object member) {
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public boolean equals(@Nullable Object other) {
             return other instanceof Place that && owner == that.owner && member.equals(that.member);
         }

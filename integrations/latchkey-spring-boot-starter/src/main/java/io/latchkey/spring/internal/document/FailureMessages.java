@@ -92,6 +92,7 @@ public final class FailureMessages {
     }
 
     /** Returns the message of the root cause, preceded by the property name if that is known. */
+    @SuppressWarnings("ReferenceEquality")
     static String line(Throwable failure) {
         Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
         String reason = String.valueOf(root.getMessage());

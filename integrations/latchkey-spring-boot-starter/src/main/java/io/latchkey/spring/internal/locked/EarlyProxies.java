@@ -25,12 +25,14 @@ public final class EarlyProxies implements MergedBeanDefinitionPostProcessor {
 
     /** Returns the early proxy of the bean, or null if it has none. */
     @Nullable
+    @SuppressWarnings("ReferenceEquality")
     Object proxyOf(String beanName, Object bean) {
         Object proxy = proxies.get(beanName);
         return proxy != null && AopProxyUtils.getSingletonTarget(proxy) == bean ? proxy : null;
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         return proxies.remove(beanName) == bean ? Objects.requireNonNull(AopProxyUtils.getSingletonTarget(bean)) : bean;
     }

@@ -83,6 +83,7 @@ public final class KotlinJobs {
     }
 
     /** The element is its own key, so that a nested call does not replace it. */
+    @SuppressWarnings("ReferenceEquality")
     private static Object element(Consumer<Object> onResume) {
         return proxy(
                 (self, method, args) -> switch (method.getName()) {

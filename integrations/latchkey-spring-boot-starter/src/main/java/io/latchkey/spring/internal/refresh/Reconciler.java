@@ -320,8 +320,9 @@ final class Reconciler {
         for (PropertySource<?> source :
                 diff.isEmpty() ? List.<PropertySource<?>>of() : environment.getPropertySources()) {
             // Read from the backing map where there is one, so that wrappers do not decrypt every value.
-            if (source instanceof EnumerablePropertySource<?> && source.getSource() instanceof Map<?, ?> values) {
-                for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
+            if (source instanceof EnumerablePropertySource<?> listed
+                    && source.getSource() instanceof Map<?, ?> values) {
+                for (String name : listed.getPropertyNames()) {
                     if (String.valueOf(values.get(name)).contains("${")
                             && !diff.affecting(round.references(name)).isEmpty()) {
                         names.add(name);

@@ -105,7 +105,7 @@ public final class FaultInjector {
         List<Integer> others = new ArrayList<>(shuffled);
         others.removeAll(targets);
         if (fault == Fault.BRIDGE) {
-            others.remove(0);
+            others.removeFirst();
         }
         boolean reset = random.nextInt(3) == 0;
         cluster.network().partition(targets, others, reset ? Network.Mode.RESET : Network.Mode.BLACK_HOLE);
