@@ -694,12 +694,6 @@
     <profile>
       <!-- Formatting and static analysis at compile time. Activated by bin/lint. -->
       <id>strict</id>
-      <properties>
-        <!-- With a release, javac warns of the journal's option for direct I/O, and no flag suppresses that. -->
-        <maven.compiler.release/>
-        <maven.compiler.source>25</maven.compiler.source>
-        <maven.compiler.target>25</maven.compiler.target>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -713,7 +707,6 @@
                     <arg>-Xlint:all,-processing,-classfile,-options,-exports</arg>
                     <arg>-Werror</arg>
                     <arg>-XDstringConcat=inline</arg>
-                    <arg>-XDignore.symbol.file</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -1,6 +1,5 @@
 package io.latchkey.zab.storage;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -294,6 +293,8 @@ final class SegmentWriter implements AutoCloseable {
         private static final int BUFFER_BYTES = 1 << 20;
         private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
+        static final OpenOption DIRECT = directOption();
+
         private final FileChannel file;
         /** The path for an event loop to open, or null if that is not possible. */
         private @Nullable Path path;
@@ -318,11 +319,22 @@ final class SegmentWriter implements AutoCloseable {
             buffer.position(durable);
         }
 
+        /** Uses reflection, because javac's warning about this class cannot be suppressed. */
+        private static OpenOption directOption() {
+            try {
+                return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                        .getField("DIRECT")
+                        .get(null);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the module jdk.unsupported is required", e);
+            }
+        }
+
         /** Opens a file that is durable before {@code position} and contains only zeros after it. */
         static BlockWriter open(Path path, long position) throws IOException {
             try {
                 if (Files.getFileStore(path).getBlockSize() == BLOCK_BYTES) {
-                    return open(path, position, ExtendedOpenOption.DIRECT);
+                    return open(path, position, DIRECT);
                 }
             } catch (IOException | UnsupportedOperationException e) {
                 log.debug("direct I/O is not available for {}", path, e);
@@ -331,11 +343,12 @@ final class SegmentWriter implements AutoCloseable {
         }
 
         /** @param how an additional option that controls direct I/O */
+        @SuppressWarnings("ReferenceEquality")
         static BlockWriter open(Path path, long position, OpenOption how) throws IOException {
             FileChannel file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, how);
             try {
-                return new BlockWriter(file, how == ExtendedOpenOption.DIRECT ? path : null, position);
+                return new BlockWriter(file, how == DIRECT ? path : null, position);
             } catch (IOException e) {
                 file.close();
                 throw e;

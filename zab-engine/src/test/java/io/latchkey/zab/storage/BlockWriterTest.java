@@ -2,7 +2,6 @@ package io.latchkey.zab.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.latchkey.zab.storage.SegmentWriter.BlockWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +24,7 @@ class BlockWriterTest {
     Path dir;
 
     static List<OpenOption> openOptions() {
-        return List.of(ExtendedOpenOption.DIRECT, StandardOpenOption.WRITE);
+        return List.of(BlockWriter.DIRECT, StandardOpenOption.WRITE);
     }
 
     @ParameterizedTest
@@ -79,7 +78,7 @@ class BlockWriterTest {
         Path path = Files.write(dir.resolve("file"), expected);
         StepwiseLoop loop = new StepwiseLoop();
         int position = 0;
-        try (BlockWriter writer = BlockWriter.open(path, 0, ExtendedOpenOption.DIRECT)) {
+        try (BlockWriter writer = BlockWriter.open(path, 0, BlockWriter.DIRECT)) {
             writer.lendTo(loop);
             for (int i = 0; i < 1_000; i++) {
                 byte[] piece = new byte[1 + random.nextInt(6_000)];
@@ -110,7 +109,7 @@ class BlockWriterTest {
     @Test
     void writer_falls_back_to_blocking_io_if_the_loop_cannot_open_the_file() throws IOException {
         Path path = Files.write(dir.resolve("file"), new byte[FILE_BYTES]);
-        try (BlockWriter writer = BlockWriter.open(path, 0, ExtendedOpenOption.DIRECT)) {
+        try (BlockWriter writer = BlockWriter.open(path, 0, BlockWriter.DIRECT)) {
             writer.lendTo(AsyncDiskIo.NONE);
             assertThat(writer.canAppendWithoutBlocking(1)).isFalse();
             writer.lendTo(new StepwiseLoop());
