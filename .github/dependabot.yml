@@ -26,21 +26,6 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.apache.zookeeper:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      # Later versions change the order of test methods.
-      - dependency-name: "org.apache.maven.plugins:maven-surefire-plugin"
-        versions: ["[3.6,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-failsafe-plugin"
-        versions: ["[3.6,)"]
-      # Later versions require Maven 3.9.
-      - dependency-name: "org.apache.maven.plugins:maven-enforcer-plugin"
-        versions: ["[3.8,)"]
-      - dependency-name: "org.apache.maven.plugins:maven-source-plugin"
-        versions: ["[3.5,)"]
-      - dependency-name: "org.codehaus.mojo:exec-maven-plugin"
-        versions: ["[3.8,)"]
-      # Later versions do not run on JDK 17.
-      - dependency-name: "com.google.errorprone:error_prone_core"
-        versions: ["[2.43,)"]
 
   - package-ecosystem: npm
     directories:
@@ -53,13 +38,11 @@ updates:
     groups:
       npm:
         update-types: [minor, patch]
-    ignore:
-      # The client supports Node.js 18.
-      - dependency-name: "@types/node"
-        update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions
-    directory: /
+    directories:
+      - /
+      - /.github/actions/toolchain
     schedule:
       interval: weekly
     groups:

@@ -20,14 +20,7 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
+      - uses: ./.github/actions/toolchain
       - id: pages
         uses: actions/configure-pages@v5
       - run: bin/docs --base "$BASE_PATH/"

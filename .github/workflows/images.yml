@@ -1,5 +1,5 @@
 # Builds and starts the container images, from the archive in the caller's release-packages artifact. Each architecture
-# has its own runner, because the Dockerfile runs the JVM to create the class archives.
+# has its own runner, because the Dockerfile runs the JVM to create the AOT caches.
 name: Images
 
 on:

@@ -21,17 +21,14 @@ jobs:
         part: [simulator, model, browser, processes, applications, units]
     # The same container and tools as in ci.yml.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - name: Install the JDK and Maven
-        run: |
-          apt-get update -qq
-          apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless maven
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -46,22 +43,18 @@ jobs:
             **/target/*-reports
             **/target/test-output
 
-  java-25:
+  verify:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/toolchain
       # Runs the tests of bin/test, and also builds the other modules, the packages and the Javadoc.
       - run: mvn -B -ntp verify
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-reports-java-25
+          name: test-reports-verify
           path: |
             **/target/*-reports
             **/target/test-output
@@ -94,11 +87,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the rehearsal upgrades from an earlier commit
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/toolchain
       # The offset skips the seeds that the regular tests use. A re-run keeps its run number, and so its seeds.
       - name: Choose the seeds
         run: echo "FIRST=$((1000000 + GITHUB_RUN_NUMBER * SEEDS))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
@@ -117,14 +106,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
+      - uses: ./.github/actions/toolchain
       - run: bin/release-rehearsal
       - uses: actions/upload-artifact@v7
         with:

@@ -18,11 +18,7 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - run: mvn -B -ntp -Dquick -DskipTests -Dcyclonedx.skip=false -pl distribution -am package
       - uses: google/osv-scanner-action/osv-scanner-action@v2.5.0
         with:
