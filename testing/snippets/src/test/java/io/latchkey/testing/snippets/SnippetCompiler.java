@@ -31,7 +31,7 @@ final class SnippetCompiler implements AutoCloseable {
     private static final String COMMENTS = "\\s*(//.*\\s+)*";
     private static final Pattern FILE = Pattern.compile(COMMENTS + "(package|import) ");
     private static final Pattern MEMBERS = Pattern.compile(COMMENTS + "(@|(public|protected|private|static|void) )");
-    private static final List<String> OPTIONS = List.of("-proc:none", "-source", "17", "-Xlint:deprecation,-options");
+    private static final List<String> OPTIONS = List.of("-proc:none", "-Xlint:deprecation");
 
     private final JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
     private final StandardJavaFileManager files =
@@ -45,7 +45,7 @@ final class SnippetCompiler implements AutoCloseable {
     synchronized List<String> problems(String name, String page, String context) throws IOException {
         String imports =
                 context.lines().filter(line -> line.startsWith("import ")).collect(Collectors.joining());
-        List<Source> sources = new ArrayList<>(List.of(new Source("context", context)));
+        List<Source> sources = new ArrayList<>(List.of(new Source("context", "Context", context)));
         String parent = "Context";
         for (MatchResult block : BLOCK.matcher(page).results().toList()) {
             // The padding makes the compiler report the line numbers of the page.
@@ -53,11 +53,11 @@ final class SnippetCompiler implements AutoCloseable {
             String code = padding + block.group(1).replace("{ ... }", "{}");
             String type = "Line" + padding.length();
             if (FILE.matcher(code).lookingAt()) {
-                sources.add(new Source(name, code));
+                sources.add(new Source(name, type, code));
             } else {
                 String body = MEMBERS.matcher(code).lookingAt() ? code : "void run() throws Exception {" + code + "}";
                 sources.add(new Source(
-                        name, "%s abstract class %s extends %s {%s}".formatted(imports, type, parent, body)));
+                        name, type, "%s abstract class %s extends %s {%s}".formatted(imports, type, parent, body)));
                 parent = type;
             }
         }
@@ -80,11 +80,19 @@ final class SnippetCompiler implements AutoCloseable {
     }
 
     private static final class Source extends SimpleJavaFileObject {
+        private final String name;
         private final String text;
 
-        Source(String name, String text) {
-            super(URI.create(name), Kind.SOURCE);
+        /** @param type the name of the class that a compact source file declares implicitly */
+        Source(String name, String type, String text) {
+            super(URI.create(type + ".java"), Kind.SOURCE);
+            this.name = name;
             this.text = text;
+        }
+
+        @Override
+        public String getName() {
+            return name;
         }
 
         @Override
