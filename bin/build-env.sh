@@ -7,8 +7,8 @@ fail() {
 }
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-command -v "$java" >/dev/null || fail "$java not found; install JDK 17 or later, or correct JAVA_HOME"
-command -v mvn >/dev/null || fail "mvn not found; install Maven 3.8 or later"
+command -v "$java" >/dev/null || fail "$java not found; install JDK 25 or later, or correct JAVA_HOME"
+command -v mvn >/dev/null || fail "mvn not found; install Maven 3.10 or later"
 cd "${home:?}" || exit
 mkdir -p target
 

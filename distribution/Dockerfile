@@ -9,9 +9,9 @@ COPY conf /opt/latchkey/conf/
 COPY lib/latchkey.jar lib/latchkey.cdx.* /opt/latchkey/lib/
 COPY lib/native /opt/latchkey/lib/native/
 RUN ln -s /opt/latchkey/bin/latchkey /usr/local/bin/ && install -d -m 0777 /var/lib/latchkey
-# Create the class data sharing archives, which a container cannot write. The heap size is explicit, because an archive
-# from a build host with a very large default heap would not load in a small one.
-RUN export LATCHKEY_JAVA_OPTS=-Xmx512m && latchkey --version && latchkey server --help >/dev/null && touch /opt/latchkey/lib/immutable
+# Create the AOT caches, which a container cannot write. The heap size is explicit, because a cache from a build host
+# with a very large default heap would not load in a small one.
+RUN export LATCHKEY_JAVA_OPTS=-Xmx512m && latchkey --create-cache && latchkey server --create-cache && touch /opt/latchkey/lib/immutable
 USER 10001:10001
 WORKDIR /var/lib/latchkey
 VOLUME /var/lib/latchkey

@@ -1,5 +1,5 @@
 @echo off
-rem Runs Latchkey: latchkey COMMAND [OPTIONS], latchkey --help. Requires Java 17 or later.
+rem Runs Latchkey: latchkey COMMAND [OPTIONS], latchkey --help. Requires Java 25 or later.
 rem JAVA_HOME selects the JVM, and LATCHKEY_JAVA_OPTS adds JVM options.
 rem Commands receive only its system properties and maximum heap size, and all of LATCHKEY_COMMAND_JAVA_OPTS.
 rem Child processes inherit every variable set here, so all names have a private prefix.
@@ -13,9 +13,10 @@ set "_LATCHKEY_JAVA=java.exe"
 if defined JAVA_HOME set "_LATCHKEY_JAVA=%JAVA_HOME:"=%\bin\java.exe"
 if defined JAVA_HOME if not exist "%_LATCHKEY_JAVA%" goto no_java
 if not defined JAVA_HOME for %%j in (java.exe) do if "%%~$PATH:j" == "" goto no_java
+"%_LATCHKEY_JAVA%" -fullversion 2>&1 | findstr /r /c:"version .1[0-9.]" /c:"version .2[0-4]" >nul && goto no_java
 if "%~1" == "server" goto server
 if "%~1" == "dev" goto server
-set "_LATCHKEY_OPTIONS=-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+set "_LATCHKEY_OPTIONS=--sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
 if not defined LATCHKEY_JAVA_OPTS if not defined JAVA_TOOL_OPTIONS if not defined JDK_JAVA_OPTIONS if not defined _JAVA_OPTIONS goto command
 rem A command may inherit a server's collector, agents, ports and log files, so a first JVM selects the options that both
 rem can share. If a JVM cannot even start without the variables, they stay as they are.
@@ -35,7 +36,7 @@ for %%v in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "%%v="
 setlocal DisableDelayedExpansion
 "%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% -Xmx32m -Xlog:disable -jar "%_LATCHKEY_JAR%" --command-jvm-options >"%_LATCHKEY_SCRATCH%\options"
 if not "%errorlevel%" == "0" goto not_selected
-"%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% -Dfile.encoding=UTF-8 "@%_LATCHKEY_SCRATCH%\options" %LATCHKEY_COMMAND_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
+"%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% "@%_LATCHKEY_SCRATCH%\options" %LATCHKEY_COMMAND_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
 set "_LATCHKEY_EXIT=%errorlevel%"
 rd /s /q "%_LATCHKEY_SCRATCH%"
 exit /b %_LATCHKEY_EXIT%
@@ -46,7 +47,7 @@ rd /s /q "%_LATCHKEY_SCRATCH%"
 :command
 rem The JVM runs last, so its exit code becomes this script's. Arguments are not stored in a variable, because cmd would
 rem expand special characters in them a second time.
-"%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% -Dfile.encoding=UTF-8 %LATCHKEY_JAVA_OPTS% %LATCHKEY_COMMAND_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
+"%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% %LATCHKEY_JAVA_OPTS% %LATCHKEY_COMMAND_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
 exit /b %errorlevel%
 :server
 "%_LATCHKEY_JAVA%" "@%_LATCHKEY_HOME%\conf\jvm.options" %LATCHKEY_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
@@ -55,5 +56,5 @@ exit /b %errorlevel%
 echo latchkey: %_LATCHKEY_JAR% is missing: unpack the archive again>&2
 exit /b 1
 :no_java
-echo latchkey: %_LATCHKEY_JAVA% not found; install Java 17 or later, or correct JAVA_HOME>&2
+echo latchkey: %_LATCHKEY_JAVA% is missing or too old; install Java 25 or later, or correct JAVA_HOME>&2
 exit /b 1

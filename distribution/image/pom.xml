@@ -14,7 +14,7 @@
   <description>The container image, built without Docker when -Pimage is set</description>
 
   <properties>
-    <!-- needs Java 17 or newer, sh and coreutils -->
+    <!-- needs Java 25 or newer, sh and coreutils -->
     <image.base>eclipse-temurin:25-jre</image.base>
     <image.name>latchkey:${project.version}</image.name>
     <maven.install.skip>true</maven.install.skip>

@@ -42,6 +42,12 @@ stop_service() {
   service=
 }
 
+# Registers this machine's JDK as a vendor's package would, because Debian 12 has no Java 25.
+install -d -m 0755 "$copy/package/jdk/DEBIAN"
+printf '%s\n' 'Package: test-jdk' 'Version: 25' 'Architecture: all' 'Maintainer: none' 'Description: none' \
+  'Provides: java25-runtime-headless' >"$copy/package/jdk/DEBIAN/control"
+on_copy sh -c 'dpkg-deb --build package/jdk package/jdk.deb && dpkg -i package/jdk.deb' >/dev/null
+
 on_copy dpkg -i package/latchkey.deb
 on_copy setpriv --reuid latchkey --regid latchkey --clear-groups latchkey config --config /etc/latchkey/latchkey.yaml
 on_copy stat --format '%n: %U %a' /var/lib/latchkey /var/log/latchkey

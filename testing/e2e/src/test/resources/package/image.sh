@@ -52,7 +52,7 @@ for arguments in --version 'server --help'; do
   LATCHKEY_JAVA_OPTS='-Xmx256m -Xlog:class+load' LATCHKEY_COMMAND_JAVA_OPTS=-Xlog:class+load \
     chroot --userspec="$user" --groups= "$copy" $entry $arguments >"$2/classes"
   grep -q 'io.latchkey.cli.Main source: shared objects file' "$2/classes" ||
-    { echo "latchkey $arguments does not use a class archive" && exit 1; }
+    { echo "latchkey $arguments does not use an AOT cache" && exit 1; }
 done
 
 # shellcheck disable=SC2086 # words of a command

@@ -71,8 +71,10 @@ final class CliStartupCommand extends MeasuringCommand {
             List<SliceRunner> programs = new ArrayList<>();
             programs.add(
                     timed(List.of(launcher.java().toString(), "-cp", classes, EmptyProgram.class.getName()), Map.of()));
+            String program = (script == null ? launcher.script() : script).toString();
+            new ProcessBuilder(program, "--create-cache").inheritIO().start().waitFor();
             for (List<String> arguments : COMMANDS) {
-                List<String> line = new ArrayList<>(List.of((script == null ? launcher.script() : script).toString()));
+                List<String> line = new ArrayList<>(List.of(program));
                 line.addAll(arguments);
                 programs.add(timed(line, environment));
             }

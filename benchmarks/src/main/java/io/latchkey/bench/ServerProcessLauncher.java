@@ -168,7 +168,7 @@ record ServerProcessLauncher(
         return start(LATCHKEY, new ZooServers(latchkey(flags), BenchEnsemble.Timing.ZOOKEEPER_DEFAULT), side, nodes);
     }
 
-    /** Returns Latchkey's command line up to the configuration file, after creating the class archive if necessary. */
+    /** Returns Latchkey's command line up to the configuration file, after creating the AOT cache if necessary. */
     List<String> latchkey(List<String> flags) throws IOException, InterruptedException {
         if (!Files.isReadable(jar)) {
             throw new IOException("cannot start Latchkey: " + jar + " is missing; build it with"
@@ -177,8 +177,9 @@ record ServerProcessLauncher(
         String options = System.getenv().getOrDefault("LATCHKEY_JAVA_OPTS", "") + " " + String.join(" ", javaOptions);
         List<String> line = new ArrayList<>(List.of(
                 "env", "JAVA_HOME=" + javaHome, "LATCHKEY_JAVA_OPTS=" + options, script().toString(), "server"));
-        // Otherwise all servers would create the archive concurrently. A failure recurs when they start.
-        new ProcessBuilder(Stream.concat(line.stream(), Stream.of("--help")).toList())
+        // Otherwise the training run would compete with the measured servers. A failure recurs when they start.
+        new ProcessBuilder(Stream.concat(line.stream(), Stream.of("--create-cache"))
+                        .toList())
                 .directory(dir.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

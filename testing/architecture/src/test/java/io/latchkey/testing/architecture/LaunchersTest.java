@@ -20,9 +20,8 @@ class LaunchersTest {
         return OPTION.matcher(launcher.replaceFirst("(?s)for lk_option .*?done", ""))
                 .results()
                 .map(MatchResult::group)
-                // The Windows launcher has no class archive.
-                .filter(option ->
-                        !option.matches("-XX:(ArchiveClasses|SharedArchive|\\w+ClassList|AOTCache|\\+PrintFlags).*"))
+                // The Windows launcher has no AOT cache.
+                .filter(option -> !option.matches("-XX:(SharedArchive|AOTCache).*"))
                 // This option requires glibc.
                 .filter(option -> !option.startsWith("-XX:TrimNativeHeapInterval="))
                 .distinct();

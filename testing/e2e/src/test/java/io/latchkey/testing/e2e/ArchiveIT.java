@@ -47,7 +47,7 @@ class ArchiveIT {
         }
         run("tar", "-xzf", archive().toString(), "-C", target.toString());
         unpacked = only(Files.list(target));
-        // the first run by a user with write permission creates the class data sharing archive
+        run(program().toString(), "--create-cache");
         assertThat(run(program().toString(), "--version")).contains("Latchkey 0.");
         assertThat(only(Files.list(unpacked.resolve("lib"))
                         .filter(file -> file.toString().endsWith(".jsa"))))

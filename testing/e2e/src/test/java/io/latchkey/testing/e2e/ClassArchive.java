@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates class data sharing archives from a first run, as {@code bin/latchkey} does. A JVM that starts with one needs
- * about half the CPU time.
+ * Creates class data sharing archives from a first run. A JVM that starts with one needs about half the CPU time.
  */
 final class ClassArchive {
     private static final Path DIR = Path.of("target", "class-archives").toAbsolutePath();
@@ -31,7 +30,7 @@ final class ClassArchive {
         if (!System.getProperty("java.vm.info").contains("sharing")) {
             return List.of(); // The archive would extend the JDK's own, which the JDK of bin/coverage lacks.
         }
-        Path archive = DIR.resolve(name + "-" + Runtime.version().feature() + ".jsa");
+        Path archive = DIR.resolve(name + ".jsa");
         try {
             Files.createDirectories(DIR);
             // the tests run in several processes

@@ -77,9 +77,9 @@ class CommandJvmOptionsIT {
     @Test
     void chosen_collector_replaces_the_default_one() throws Exception {
         String options = "-XX:+UseParallelGC -Xlog:gc";
-        // The class archives are shared with other tests, so create them with the default collectors.
-        run(Map.of(), "--version");
-        run(Map.of(), "server", "--help");
+        // The AOT caches are shared with other tests, so create them with the default collectors.
+        run(Map.of(), "--create-cache");
+        run(Map.of(), "server", "--create-cache");
 
         String command = run(Map.of("LATCHKEY_COMMAND_JAVA_OPTS", options), "--version");
         String server = run(Map.of("JAVA_TOOL_OPTIONS", options), "server", "--help");
