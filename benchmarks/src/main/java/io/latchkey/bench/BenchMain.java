@@ -112,7 +112,7 @@ public final class BenchMain implements Callable<Integer> {
 
     @Option(
             names = "--versus-zookeeper",
-            description = "Compare Latchkey, with a peer secret, with Apache ZooKeeper 3.9.6 on whichever of its two"
+            description = "Compare Latchkey, with a peer secret, with Apache ZooKeeper on whichever of its two"
                     + " transports is faster.")
     private boolean versusZookeeper;
 
