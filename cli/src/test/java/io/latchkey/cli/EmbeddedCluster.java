@@ -4,17 +4,11 @@ import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.NodeVerticle;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
 import io.latchkey.server.setup.ServerConfig;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,20 +54,6 @@ public final class EmbeddedCluster implements AutoCloseable {
         Waiting.until(
                 "all servers are serving",
                 () -> servers.stream().allMatch(server -> server.verticle().isReady()));
-        // Two followers may connect after both are serving. Until then, they reject features such as users.
-        HttpClient http = HttpClient.newHttpClient();
-        Waiting.until(
-                "all servers know the feature level of all others",
-                () -> IntStream.rangeClosed(1, SIZE).allMatch(id -> featureLevel(http, id) == Feature.SUPPORTED_LEVEL));
-    }
-
-    private int featureLevel(HttpClient http, int id) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(api(id) + "/api/v1/cluster"))
-                .timeout(Waiting.BOUND)
-                .build();
-        return new JsonObject(
-                        http.sendAsync(request, BodyHandlers.ofString()).join().body())
-                .getInteger("featureLevel");
     }
 
     private void start(ServerConfig config) throws Exception {

@@ -19,12 +19,9 @@ import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
-import io.latchkey.server.lock.MinHoldRule;
 import io.latchkey.server.lock.history.HoldLog;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
-import io.latchkey.server.membership.Feature;
-import io.latchkey.server.membership.FeatureLevels;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.replica.QuotaRule;
@@ -57,7 +54,6 @@ import io.latchkey.zab.runtime.EngineConfig.SnapshotRates;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.storage.DiskConfig;
-import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.WriteRule;
 import java.io.File;
 import java.io.IOException;
@@ -67,7 +63,6 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -171,12 +166,10 @@ final class NodeComponentFactory {
     }
 
     /** Returns the transaction size that a raised {@code client.frameBytesMax} allows for these members, or 0. */
-    int raisedTxnBytes(ClusterCapacity capacity, FeatureLevels features, QuorumConfig members) {
+    int raisedTxnBytes(ClusterCapacity capacity, QuorumConfig members) {
         long requestBytes =
                 Math.min(config.clients().frameBytesMax(), MemoryBudget.requestBytesMax(capacity.bytesMax(members)));
-        boolean raised =
-                requestBytes > ZnodeLimit.DEFAULT_DATA_BYTES_MAX && features.supports(Feature.LARGE_ZNODES, members);
-        return raised ? (int) requestBytes + TXN_OVERHEAD_BYTES : 0;
+        return requestBytes > ZnodeLimit.DEFAULT_DATA_BYTES_MAX ? (int) requestBytes + TXN_OVERHEAD_BYTES : 0;
     }
 
     /** Returns a warning if the heap is too small for {@code client.frameBytesMax}, otherwise null. */
@@ -191,15 +184,13 @@ final class NodeComponentFactory {
     }
 
     /** The rules that the leader applies to each write. */
-    List<WriteRule> writeRules(ClusterCapacity capacity, FeatureLevels features) {
+    List<WriteRule> writeRules(ClusterCapacity capacity) {
         ClusterMembers members = membership();
         UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
-                tree -> !features.hasOlderMember(Feature.UNDO_RETENTION, members.of(tree)),
                 tree -> capacity.bytesMax(members.of(tree)));
         return List.of(
                 new ClientPortAuthorizer(),
-                new ZnodeLimitRule(tree -> features.unsupportedReason(Feature.LARGE_ZNODES, members.of(tree))),
-                new MinHoldRule(tree -> features.hasOlderMember(Feature.MIN_HOLD, members.of(tree))),
+                new ZnodeLimitRule(),
                 new DigestAclRule(settings.get(Settings.CLIENT_DIGEST_ENABLED)),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
                 new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), pending),
@@ -207,7 +198,7 @@ final class NodeComponentFactory {
                 new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
                 new EmptyPrefixRule(),
                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED, pending),
-                new GrayHistoryRule(tree -> features.supports(Feature.GRAY_HISTORY, members.of(tree))),
+                new GrayHistoryRule(),
                 new WebhookRule(pending, new RolloutEvents()),
                 new AuditWriteRule(pending, AuditTrail.NEWEST_RETAINED, settings.get(Settings.HTTP_AUDIT_KEEP)));
     }
@@ -288,18 +279,11 @@ final class NodeComponentFactory {
                 config.protection().webhookProxy(), authority == null ? null : ClientTls.jvmTrustAnd(authority));
     }
 
-    ClientAuthPolicy signIn(PasswordChecker passwords, FeatureLevels features) {
+    ClientAuthPolicy signIn(PasswordChecker passwords) {
         return new ClientAuthPolicy(
                 passwords,
                 settings.get(Settings.CLIENT_SIGN_IN_REQUIRED),
-                config.protection().sasl(),
-                bindsSessions(features));
-    }
-
-    /** Returns whether all members of a tree's cluster support session bindings. */
-    Predicate<DataTree> bindsSessions(FeatureLevels features) {
-        ClusterMembers members = membership();
-        return tree -> !features.hasOlderMember(Feature.SESSION_BINDING, members.of(tree));
+                config.protection().sasl());
     }
 
     /** Returns the line to log once all ports are open. */

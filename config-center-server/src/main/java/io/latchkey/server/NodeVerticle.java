@@ -24,8 +24,6 @@ import io.latchkey.server.http.support.PortUnavailableException;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.lock.history.HoldLog;
 import io.latchkey.server.membership.ClusterCapacity;
-import io.latchkey.server.membership.ClusterMembers;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.membership.FeatureLevels;
 import io.latchkey.server.membership.MemberReportedValuesFile;
 import io.latchkey.server.monitoring.ClusterEventGossip;
@@ -284,8 +282,8 @@ public final class NodeVerticle extends VerticleBase {
                         .withDiskIo(disk)
                         .withPeerDiskSpace(this::peerHasDiskSpace)
                         .withDataLimit(capacity::bytesMax, new WritePriorities(components.pending))
-                        .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),
-                components.writeRules(capacity, features),
+                        .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, members)),
+                components.writeRules(capacity),
                 this::onEngineFailure);
         close = created;
         engine = created;
@@ -317,14 +315,12 @@ public final class NodeVerticle extends VerticleBase {
         if (account == null) {
             return Future.succeededFuture(engine);
         }
-        ClusterMembers members = components.membership();
         LocalTreeView view = LocalTreeView.attach(context, engine);
         AdminBootstrap created = new AdminBootstrap(
                 vertx,
                 view,
                 account,
-                passwords()::hashPassword,
-                tree -> features.unsupportedReason(Feature.USERS, members.of(tree)));
+                passwords()::hashPassword);
         engineFailure.future().onSuccess(created::abort);
         // Unless a snapshot contains a user, a server that restarts without a quorum cannot open its ports, which
         // operators need for its status and a backup.
@@ -376,7 +372,7 @@ public final class NodeVerticle extends VerticleBase {
                                     vertx,
                                     config.clients(),
                                     tls,
-                                    components.signIn(passwords, features),
+                                    components.signIn(passwords),
                                     engine,
                                     components.membership(),
                                     deliveries,
@@ -437,7 +433,7 @@ public final class NodeVerticle extends VerticleBase {
                 watch,
                 deliveries,
                 new WriteSimulator(
-                        () -> components.writeRules(capacity, features), cluster::dataBytesMax, components.pending),
+                        () -> components.writeRules(capacity), cluster::dataBytesMax, components.pending),
                 components.pending,
                 components.leases(),
                 passwords(),
@@ -486,7 +482,7 @@ public final class NodeVerticle extends VerticleBase {
         LocalTreeView lazyView = LocalTreeView.attach(context, engine); // Shared, because each view slows commits.
         lazyView.setEager(false);
         HistoryPruner.schedule(vertx, context, lazyView);
-        SessionReaper.start(vertx, lazyView, components.bindsSessions(features));
+        SessionReaper.start(vertx, lazyView);
         TokenExpiryLog.start(vertx, lazyView, passwords().tokens());
         WebhookDispatcher.start(vertx, machine.clock(), lazyView, webhooks);
         RolloutDriver.start(

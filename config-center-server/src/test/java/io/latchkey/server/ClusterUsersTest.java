@@ -103,7 +103,6 @@ class ClusterUsersTest {
             start(nodes, List.of(1, 2, 3));
             rollingRestart(nodes);
             nodes.awaitAll();
-            nodes.awaitFeatureLevel();
             int leader = nodes.awaitLeader();
             assertThat(nodes.http(1, "PUT", KEYS + "/a").statusCode()).isEqualTo(201);
             Stream<String> anonymousStream = EmbeddedNodes.send(

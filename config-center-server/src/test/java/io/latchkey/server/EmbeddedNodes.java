@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.CheckedHttpClient;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
@@ -257,13 +256,5 @@ public final class EmbeddedNodes implements AutoCloseable {
         Waiting.until(
                 "all servers are serving",
                 () -> nodes.keySet().stream().allMatch(id -> cluster(id).getBoolean("serving")));
-    }
-
-    /** Waits until every running server offers all features. Two followers may connect after both are serving. */
-    public void awaitFeatureLevel() throws TimeoutException {
-        Waiting.until(
-                "all servers know the feature level of all others",
-                () -> nodes.keySet().stream()
-                        .allMatch(id -> cluster(id).getInteger("featureLevel") == Feature.SUPPORTED_LEVEL));
     }
 }

@@ -46,7 +46,6 @@ public abstract class LaggingFollowerTestBase {
             nodes.start(id, all);
         }
         nodes.awaitAll();
-        nodes.awaitFeatureLevel();
         int id = nodes.awaitLeader();
         leader = new HttpTestServer(nodes, id);
         follower = new HttpTestServer(nodes, id % 3 + 1);

@@ -2,10 +2,7 @@ package io.latchkey.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.backup.BackupRestore;
-import io.latchkey.server.config.release.Release;
-import io.latchkey.zab.core.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -13,67 +10,18 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rolling upgrade with writes at each step. A server of the earlier release leads until it is the last one. */
+/** The history of a key that was stored before releases were recorded. */
 @Tag("e2e")
 class ReleasesAndUpgradesTest {
-    private static final String KEY = "/api/v1/namespaces/orders/keys/a";
-
     @TempDir
     Path dir;
-
-    private final Map<Integer, ServerWithoutUsers> earlier = new TreeMap<>();
-
-    @AfterEach
-    void stop() throws Exception {
-        for (ServerWithoutUsers server : earlier.values()) {
-            server.close();
-        }
-    }
-
-    @Test
-    void releases_are_recorded_once_an_upgraded_server_leads_and_no_version_is_lost() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
-            for (int id : List.of(1, 2, 3)) {
-                earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
-            }
-            Waiting.until(
-                    "the servers are serving",
-                    () -> earlier.values().stream()
-                            .allMatch(server -> server.status().state().serving()));
-            List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
-            order.sort((a, b) -> Boolean.compare(leads(a), leads(b)));
-            int versions = 0;
-            for (int id : order) {
-                earlier.remove(id).close();
-                nodes.start(id, data(id), Map.of());
-                EmbeddedNodes.until(
-                        "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
-                assertThat(nodes.http(id, "PUT", KEY).statusCode()).isIn(200, 201);
-                assertThat(nodes.http(id, "DELETE", KEY).statusCode()).isEqualTo(200);
-                versions += 2;
-            }
-            JsonObject history = new JsonObject(nodes.http(order.get(2), "GET", "/api/v1/namespaces/orders/history/a")
-                    .body());
-            assertThat(history.getJsonArray("revisions")).hasSize(versions);
-            JsonArray releases = new JsonObject(nodes.http(order.get(2), "GET", "/api/v1/namespaces/orders/releases")
-                            .body())
-                    .getJsonArray("releases");
-            assertThat(releases.size()).isEqualTo(2);
-            assertThat(releases.getJsonObject(0).getInteger("number")).isEqualTo(2);
-            assertThat(releases.getJsonObject(0).getString("kind")).isEqualTo(Release.ReleaseType.CHANGE.name());
-        }
-    }
 
     /** The backup is from an earlier release and contains the key {@code orders/a}. */
     @Test
@@ -109,10 +57,6 @@ class ReleasesAndUpgradesTest {
                 BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
         return new JsonObject(response.body());
-    }
-
-    private boolean leads(int id) {
-        return earlier.get(id).status().state().role() == Role.LEADING;
     }
 
     private Path data(int id) {

@@ -36,7 +36,6 @@ class RestartWithoutQuorumTest {
             }
             nodes.awaitAll();
             admin.ok("PUT", "namespaces/orders/keys/pool.max", "20");
-            nodes.awaitFeatureLevel();
             admin.ok("PUT", "access/users/ann", "{\"password\":\"ann-secret-12\",\"roles\":[\"admin\"]}");
             String token = createToken(admin).getString("token");
             JsonObject revoked = createToken(admin);

@@ -3,7 +3,6 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
@@ -17,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Servers report their feature level when they connect, which can be before the engine has started. */
+/** Servers report their status when they connect, which can be before the engine has started. */
 class StartingServerStatusTest {
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
 
@@ -44,12 +43,16 @@ class StartingServerStatusTest {
                 });
     }
 
-    @Test
-    void peers_learn_the_feature_level_of_a_server_whose_engine_is_still_starting() throws Exception {
+    private static String roleOfServer3(EmbeddedNodes nodes) {
+return nodes.cluster(1).getJsonArray("servers").getJsonObject(2).getString("role");
+}
+
+@Test
+    void peers_learn_the_status_of_a_server_whose_engine_is_still_starting() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             nodes.start(1, Map.of());
             nodes.start(2, Map.of());
-            assertThat(nodes.cluster(1).getInteger("featureLevel")).isZero();
+            assertThat(roleOfServer3(nodes)).isEqualTo("UNKNOWN");
 
             CompletableFuture<?> started = nodes.deploy(
                     3,
@@ -57,8 +60,7 @@ class StartingServerStatusTest {
                     slowToStart);
             try {
                 Waiting.until(
-                        "server 1 offers all features",
-                        () -> nodes.cluster(1).getInteger("featureLevel") == Feature.SUPPORTED_LEVEL);
+                        "server 1 has the status of server 3", () -> !roleOfServer3(nodes).equals("UNKNOWN"));
                 assertThat(started).isNotDone();
             } finally {
                 resumed.complete(null);

@@ -71,7 +71,6 @@ public abstract class ThreeServerTestBase {
         }
         nodes.awaitAll();
         assertThat(nodes.http(1, "PUT", KEYS + "first").statusCode()).isEqualTo(201);
-        nodes.awaitFeatureLevel();
         assertThat(put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER).statusCode())
                 .isEqualTo(200);
         role("anonymous");

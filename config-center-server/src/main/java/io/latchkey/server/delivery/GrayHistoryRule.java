@@ -22,17 +22,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records each start, change, abort and promotion of a gray release in the transaction that causes it. This includes
  * gray releases that start from drafts, and those that are deleted or restored with their namespace.
- *
- * @param enabled whether the cluster's feature level allows the records
  */
-public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule {
+public final class GrayHistoryRule implements WriteRule {
     private static final String RELEASES = GrayReleaseStore.ROOT + "/";
 
     /** Exceeds the number of events in one transaction, so a lowered limit is reached gradually. */
@@ -41,7 +38,7 @@ public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule 
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Set<String> namespaces = GrayReleaseStore.touched(changes);
-        if (namespaces.isEmpty() || !enabled.test(before)) {
+        if (namespaces.isEmpty() ) {
             return List.of();
         }
         List<Txn> txns = new ArrayList<>();

@@ -91,7 +91,7 @@ public record HeldKeys(List<String> names) {
     private static Predicate<String> mayHaveBeenGray(DataTree tree, String namespace) {
         GrayHistory history = new GrayHistory(tree, namespace);
         if (history.newest() == 0) {
-            boolean unrecorded = GrayReleaseStore.changedAt(tree, namespace) > 0; // As at lower feature levels.
+            boolean unrecorded = GrayReleaseStore.changedAt(tree, namespace) > 0; // In data from earlier releases.
             return key -> unrecorded;
         } else if (history.oldest() > 1 || history.newest() > GRAY_EVENTS_MAX) {
             return key -> true;

@@ -72,8 +72,7 @@ public final class ClusterStatus implements PeerStatus {
     @Override
     public byte[] localStatus() {
         return ServerStatus.of(
-                        status.get(),
-                        WallClock.nowMs(),
+                        status.get(), features.supported(), WallClock.nowMs(),
                         capacity.budget().data(),
                         capacity.reported().all(),
                         signInRequired)

@@ -1,6 +1,5 @@
 package io.latchkey.server.monitoring;
 
-import io.latchkey.server.membership.Feature;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serving whether it serves clients
  * @param lastZxid the last zxid in its history
- * @param featureLevel the highest {@link Feature} level that its release supports
+ * @param featureLevel the highest feature level that its release supports
  * @param readOnly whether its disk is nearly full
  * @param clockMs its wall clock in epoch milliseconds, or 0 from earlier releases
  * @param diskHangs whether a journal write is stalled
@@ -44,8 +43,7 @@ public record ServerStatus(
     private static final int MEMBER_LIMITS_MAX = 20;
 
     static ServerStatus of(
-            EngineStatus status,
-            long clockMs,
+            EngineStatus status, int featureLevel, long clockMs,
             long dataBytesMax,
             Map<Integer, Long> memberLimits,
             boolean signInRequired) {
@@ -55,7 +53,7 @@ public record ServerStatus(
                 status.state().epoch(),
                 status.lastZxid(),
                 status.committedZxid(),
-                Feature.SUPPORTED_LEVEL,
+                featureLevel,
                 status.disk().low(),
                 clockMs,
                 status.disk().hangs(),
@@ -73,7 +71,6 @@ public record ServerStatus(
                 .put("lastZxid", lastZxid)
                 .put("committedZxid", committedZxid)
                 .put("featureLevel", featureLevel)
-                .put("users", featureLevel >= Feature.USERS.level) // Read by releases without feature levels.
                 .put("readOnly", readOnly)
                 .put("clockMs", clockMs)
                 .put("diskHangs", diskHangs)
@@ -115,14 +112,6 @@ public record ServerStatus(
         return limits;
     }
 
-    /** Releases before level 3 do not report a level, so it is inferred from the fields of their status. */
-    private static int inferredLevel(JsonObject json) {
-        if (!json.getBoolean("users", false)) {
-            return 0;
-        }
-        return json.containsKey("dataBytesMax") ? Feature.REVIEWS.level : Feature.USERS.level;
-    }
-
     /** A getter's default applies only to an absent field, not to a null one. */
     private static JsonObject withoutNulls(JsonObject json) {
         json.getMap().values().removeIf(Objects::isNull);
@@ -144,7 +133,7 @@ public record ServerStatus(
                     json.getLong("epoch", 0L),
                     json.getLong("lastZxid", 0L),
                     json.getLong("committedZxid", 0L),
-                    json.getInteger("featureLevel", inferredLevel(json)),
+                    json.getInteger("featureLevel", 0),
                     json.getBoolean("readOnly", false),
                     json.getLong("clockMs", 0L),
                     json.getBoolean("diskHangs", false),

@@ -22,7 +22,6 @@ final class CanarySelection {
     static final GrayTargeting EVERY_INSTANCE = new GrayTargeting(Map.of(), List.of(), GrayTargeting.ALL);
 
     private final long seed;
-    private final boolean sharesSupported;
     private final Set<String> names;
     private final Map<String, String> identities;
     private final Map<String, Share> shares;
@@ -33,14 +32,10 @@ final class CanarySelection {
     private int characters;
     private final Set<String> added = new LinkedHashSet<>();
 
-    /**
-     * @param seed varies the choice between rollouts
-     * @param sharesSupported whether every server supports rules for one application
-     */
-    CanarySelection(GrayTargeting current, int seed, boolean sharesSupported) {
+    /** @param seed varies the choice between rollouts */
+    CanarySelection(GrayTargeting current, int seed) {
         // The first numbers of Random are nearly the same for consecutive seeds.
         this.seed = new SplittableRandom(seed).nextLong();
-        this.sharesSupported = sharesSupported;
         names = new HashSet<>(current.instances());
         identities = new HashMap<>(current.identities());
         shares = new HashMap<>(current.applications());
@@ -138,7 +133,7 @@ final class CanarySelection {
                                                 .sum())
                         <= GrayTargeting.INSTANCE_CHARACTERS_MAX;
         Share share = shares.get(application.name());
-        if (((fits || chosen.size() <= 1) && share == null) || !sharesSupported) {
+        if ((fits || chosen.size() <= 1) && share == null) {
             chosen.forEach(each -> add(each.report()));
         } else if (!chosen.isEmpty()) {
             // The hash also selects instances that are already listed, so it counts only the others.
@@ -215,7 +210,7 @@ final class CanarySelection {
                 .mapToInt(String::length)
                 .sum();
         boolean fits = stored + known.stream().mapToInt(String::length).sum() <= GrayTargeting.INSTANCE_CHARACTERS_MAX;
-        if (sharesSupported && percent == 0 && fits && !known.isEmpty()) {
+        if ( percent == 0 && fits && !known.isEmpty()) {
             shares.putIfAbsent(application.name(), new Share(GrayTargeting.ALL, known));
         }
     }

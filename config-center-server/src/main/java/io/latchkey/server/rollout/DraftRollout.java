@@ -17,16 +17,13 @@ import io.latchkey.server.config.write.WritePlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Starts or schedules a rollout from drafts. Their approval covers their own plan, or else any default plan. */
 public record DraftRollout(
         DraftWrite.Publish publish,
         ConfigWrite withoutPlan,
         boolean byDefaultPlan,
-        long nowMs,
-        @Nullable String unsupported,
-        @Nullable String schedulesUnsupported)
+        long nowMs)
         implements ConfigWrite {
     @Override
     public String namespace() {
@@ -74,20 +71,14 @@ public record DraftRollout(
 
     private WritePlan rollOut(ConfigTree config, Provenance by, List<Draft> drafts, RolloutPlan plan) {
         String timeError = plan.timeError(nowMs);
-        if (unsupported != null) {
-            throw rejection(unsupported);
-        } else if (timeError != null) {
-            throw rejection(timeError + "; save the drafts again with another time");
+        if (timeError != null) {
+            throw new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, timeError + "; save the drafts again with another time");
         }
         List<KeyWrite> edits = drafts.stream()
                 .map(draft -> new KeyWrite(draft.key(), draft.value(), WriteCondition.NONE))
                 .toList();
-        return new RolloutWrite.Create(publish.namespace(), edits, plan, nowMs, schedulesUnsupported)
+        return new RolloutWrite.Create(publish.namespace(), edits, plan, nowMs)
                 .plan(config, by.with(DraftApprovals.of(config.tree(), drafts).and(by.approval())))
                 .withRequests(DraftWrite.removal(config, drafts));
-    }
-
-    private static ConfigWriteException rejection(String message) {
-        return new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, message);
     }
 }

@@ -46,12 +46,11 @@ final class KeySchedules {
     /**
      * Checks a new schedule.
      *
-     * @param unsupported why the cluster cannot run several schedules for one key, or null if it can
      * @throws ConfigWriteException if it conflicts with another
      */
-    void requireCompatible(@Nullable String unsupported) {
+    void requireCompatible() {
         for (Rollout other : others) {
-            if (unsupported != null || time(other).equals(time(rollout))) {
+            if ( time(other).equals(time(rollout))) {
                 String key = other.spec().keyNames().stream()
                         .filter(keys::contains)
                         .findFirst()
@@ -61,11 +60,8 @@ final class KeySchedules {
                         KeyedMessage.EMPTY
                                 .key(key)
                                 .text(" is already scheduled for " + time(other) + " by rollout " + other.number()
-                                        + "; "
-                                        + (unsupported != null
-                                                ? unsupported
-                                                : "each change to a key must have its own time")
-                                        + ". To replace it, run 'latchkey rollout abort " + other.namespace() + " "
+                                        + "; each change to a key must have its own time. To replace it, run"
+ + " 'latchkey rollout abort " + other.namespace() + " "
                                         + other.number() + "'"));
             }
         }

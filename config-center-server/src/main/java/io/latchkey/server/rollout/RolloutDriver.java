@@ -10,7 +10,6 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.write.Authority;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.NotServingException;
@@ -154,9 +153,8 @@ public final class RolloutDriver {
         long wallMs = clock.wallMs();
         ZabServer.ServerState state = view.state();
         boolean leading = state.serving() && state.leading();
-        boolean supported = leading && supports(Feature.ROLLOUTS);
         long resets = deliveries.peerResets();
-        if (!supported || state.epoch() != epoch || resets != peerResets || nowMs - tickMs > STALL_MS) {
+        if (!leading || state.epoch() != epoch || resets != peerResets || nowMs - tickMs > STALL_MS) {
             faultMs = nowMs;
         }
         if (Math.abs(wallMs - nowMs - clockOffsetMs) > CLOCK_JUMP_MS) {
@@ -177,16 +175,7 @@ public final class RolloutDriver {
                 nowMs,
                 faultMs,
                 wallMs,
-                clockTrusted,
-                supported,
-                supported && supports(Feature.APPLICATION_RULES));
-    }
-
-    /** A member that has never reported must not stall a rollout that all members supported when it was created. */
-    private boolean supports(Feature feature) {
-        return !cluster.status()
-                .features()
-                .hasOlderMember(feature, cluster.membership().of(view.tree()));
+                clockTrusted);
     }
 
     private Future<?> commit(Proposal proposal) {

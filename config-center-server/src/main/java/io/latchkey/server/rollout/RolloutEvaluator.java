@@ -84,8 +84,6 @@ final class RolloutEvaluator {
      *     clients, so disconnections around that time are not crashes
      * @param wallMs the wall clock, which only timestamps events and starts scheduled rollouts
      * @param clockTrusted false after a jump of that clock, or while it disagrees with the other servers
-     * @param supported whether every server supports rollouts
-     * @param applicationRulesSupported whether every server supports gray rules for one application
      */
     record Round(
             DataTree tree,
@@ -93,9 +91,7 @@ final class RolloutEvaluator {
             long nowMs,
             long faultMs,
             long wallMs,
-            boolean clockTrusted,
-            boolean supported,
-            boolean applicationRulesSupported) {}
+            boolean clockTrusted) {}
 
     record Proposal(Rollout before, RolloutWrite.Commit commit) {}
 

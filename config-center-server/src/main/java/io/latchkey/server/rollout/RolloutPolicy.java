@@ -72,8 +72,6 @@ record RolloutPolicy(Rollout rollout, Observation seen) {
         } else if (!rollout.latest().awaiting() && lateMs > LATE_MS_MAX) {
             return transition(
                     event(Transition.CANCELLED, "the cluster could not start it within 10 minutes of its time"));
-        } else if (!seen.round().supported()) {
-            return null;
         }
         return transition(
                 plan.steps().isEmpty()

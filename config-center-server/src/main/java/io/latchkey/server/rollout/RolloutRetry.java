@@ -19,20 +19,17 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a rollout with the plan of a failed or cancelled one, and takes over its {@link RetainedValues}.
  *
  * @param overwrite whether a cancelled change may replace the values that were published after it was scheduled
- * @param schedulesUnsupported see {@link RolloutWrite.Create}
  */
 public record RolloutRetry(
         String namespace,
         int number,
         boolean overwrite,
-        long nowMs,
-        @Nullable String schedulesUnsupported) implements ConfigWrite {
+        long nowMs) implements ConfigWrite {
     @Override
     public Collection<String> keys(ConfigTree config) {
         return new RolloutStore(config.tree(), namespace).require(number).spec().keyNames();
@@ -77,7 +74,7 @@ public record RolloutRetry(
         Provenance retry = new Provenance(
                 note, by.actor(), inheritedApproval(store, failed, by).and(by.approval()), by.check());
         return new WritePlan(List.of(new RetainedValues(store).discard(failed)))
-                .withRequests(new RolloutWrite.Create(namespace, edits, planOf(failed), nowMs, schedulesUnsupported)
+                .withRequests(new RolloutWrite.Create(namespace, edits, planOf(failed), nowMs)
                         .plan(config, retry)
                         .requests());
     }

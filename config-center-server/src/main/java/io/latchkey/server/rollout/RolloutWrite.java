@@ -67,14 +67,12 @@ public sealed interface RolloutWrite extends ConfigWrite {
      * Starts or schedules a rollout.
      *
      * @param edits the values, with the conditions that must hold now
-     * @param schedulesUnsupported why a key cannot have several schedules in this cluster, or null if it can
      */
     record Create(
             String namespace,
             List<KeyWrite> edits,
             RolloutPlan schedule,
-            long nowMs,
-            @Nullable String schedulesUnsupported)
+            long nowMs)
             implements RolloutWrite {
         @Override
         public Collection<String> suppliedKeys() {
@@ -117,7 +115,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
                 ops.addAll(grayStart(config, rollout, items));
                 ops.add(record(store, rollout.withGray(GrayWrite.next(config.tree(), namespace))));
             } else {
-                new KeySchedules(store, rollout).requireCompatible(schedulesUnsupported);
+                new KeySchedules(store, rollout).requireCompatible();
                 requireRoom(earlier);
                 ops.add(record(store, rollout));
                 for (int i = 0; i < items.size(); i++) {
@@ -315,13 +313,9 @@ public sealed interface RolloutWrite extends ConfigWrite {
      * Applies a user's action to the latest state of a rollout.
      *
      * @param seen the event count that the user saw, or -1 for any
-     * @param mayExcuse false if a server has reported that it does not support unverified rollouts
      */
-    record Control(String namespace, int number, UserAction action, int seen, long nowMs, boolean mayExcuse)
+    record Control(String namespace, int number, UserAction action, int seen, long nowMs)
             implements RolloutWrite {
-        Control(String namespace, int number, UserAction action, int seen, long nowMs) {
-            this(namespace, number, action, seen, nowMs, true);
-        }
 
         @Override
         public Collection<String> keys(ConfigTree config) {
@@ -346,7 +340,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             boolean mayAccept =
                     !NamespaceSettings.rolloutPolicy(config.tree(), namespace).required()
                             || rollout.spec().provenance().approval().rolloutWaived();
-            Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept, mayExcuse);
+            Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept);
             if (next != null && action == UserAction.PROMOTE && !by.approval().isOverridden()) {
                 requireNoPolicy(config);
             } else if (next != null && action == UserAction.RESUME && rollout.isScheduled()) {

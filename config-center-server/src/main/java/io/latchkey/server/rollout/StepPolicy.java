@@ -36,8 +36,7 @@ final class StepPolicy {
         this.audience = audience;
         this.selection = new CanarySelection(
                 audience,
-                Objects.hash(rollout.namespace(), rollout.number()),
-                seen.round().applicationRulesSupported());
+                Objects.hash(rollout.namespace(), rollout.number()));
     }
 
     /** Returns null if nothing is to be done yet. */
@@ -52,7 +51,7 @@ final class StepPolicy {
             return onHarm(harm);
         } else if (closeInvitations()) {
             return withSelection(rollout);
-        } else if ((paused && !rollout.latest().awaiting()) || !seen.round().supported()) {
+        } else if (paused && !rollout.latest().awaiting()) {
             return null;
         } else if (rollout.step() == 0) {
             return beforeFirstStep();

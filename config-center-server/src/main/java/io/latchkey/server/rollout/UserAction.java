@@ -27,11 +27,10 @@ public enum UserAction {
      * Returns the rollout after this action, or null if it is already in the requested state.
      *
      * @param mayAccept whether a resume may pass a step without evidence. Otherwise it only excuses the suspects
-     * @param mayExcuse false if a server has reported that it does not support unverified rollouts
      * @throws ConfigWriteException if its state does not allow the action
      */
     @Nullable
-    Rollout applyTo(Rollout rollout, Note note, long nowMs, boolean mayAccept, boolean mayExcuse) {
+    Rollout applyTo(Rollout rollout, Note note, long nowMs, boolean mayAccept) {
         RolloutState state = rollout.state();
         // Pausing a rollout that the evidence or a gate's check would continue makes the pause last.
         boolean mayContinue = rollout.latest().awaiting()
@@ -75,7 +74,7 @@ public enum UserAction {
                 : rollout.step() == 0 ? event : event.as(Transition.REPEATED);
         Canaries canaries = rollout.canaries().waivingSuspects();
         Rollout next = rollout.after(resumed).withCanaries(canaries);
-        return unproven && mayExcuse
+        return unproven 
                 ? next.withCoverage(canaries.coverage()
                         .afterResume(mayAccept || canaries.rosters().isEmpty()))
                 : next;

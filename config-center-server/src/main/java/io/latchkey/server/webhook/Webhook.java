@@ -1,7 +1,6 @@
 package io.latchkey.server.webhook;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.membership.Feature;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -90,13 +89,6 @@ public record Webhook(
                 credentials);
     }
 
-    /** Returns the feature that a leader must support to deliver this webhook's events. */
-    public Feature feature() {
-        return format == WebhookFormat.STANDARD && credentials.equals(WebhookCredentials.NONE)
-                ? Feature.WEBHOOKS
-                : Feature.WEBHOOK_FORMATS;
-    }
-
     /** Returns the event types and categories to send; empty for all. */
     public List<String> effectiveEvents() {
         return usesChatDefault() ? EventType.CHAT_DEFAULT : events;
@@ -125,7 +117,7 @@ public record Webhook(
     }
 
     byte[] encode() {
-        boolean plain = feature() == Feature.WEBHOOKS;
+        boolean plain = format == WebhookFormat.STANDARD && credentials.equals(WebhookCredentials.NONE);
         JsonObject json = new JsonObject()
                 .put("v", plain ? PLAIN_VERSION : FORMATS_VERSION)
                 .put("id", id)

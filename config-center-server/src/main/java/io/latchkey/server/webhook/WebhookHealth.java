@@ -1,6 +1,5 @@
 package io.latchkey.server.webhook;
 
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.MetricsReport;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
@@ -8,33 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The alerts and metrics of webhooks. They are derived from the tree, so every server reports the same. */
 public final class WebhookHealth {
     private static final long LOSS_ALERT_MS = TimeUnit.HOURS.toMillis(1);
 
     private final Map<String, WebhookQueue> queues = new LinkedHashMap<>();
-    private final List<Webhook> webhooks;
 
     public WebhookHealth(DataTree tree) {
         WebhookStore store = new WebhookStore(tree);
-        webhooks = store.all();
-        webhooks.forEach(webhook -> queues.put(webhook.name(), store.queue(webhook)));
+        store.all().forEach(webhook -> queues.put(webhook.name(), store.queue(webhook)));
     }
 
-    /** @param unsupportedReason returns why the cluster does not support a feature, or null if it does */
-    public List<String> alerts(long nowMs, Function<Feature, @Nullable String> unsupportedReason) {
+    public List<String> alerts(long nowMs) {
         List<String> alerts = new ArrayList<>();
-        for (Webhook webhook : webhooks) {
-            String reason = unsupportedReason.apply(webhook.feature());
-            if (reason != null) {
-                alerts.add("no events are recorded for webhook '" + webhook.name()
-                        + "' while an older server is the leader: " + reason);
-            }
-        }
         queues.forEach((name, queue) -> {
             if (queue.isFailing()) {
                 alerts.add("webhook '" + name + "' is failing: "

@@ -4,7 +4,6 @@ import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.zk.codec.ClientRequest;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
@@ -23,8 +22,6 @@ final class SessionCredentials {
     private final Set<Authentication> presented = new LinkedHashSet<>(2);
     private final Map<Authentication, Runnable> unbindActions = new HashMap<>(2);
     private boolean awaitingOwner;
-    /** Whether the binding still has to be written, because the cluster did not support it at authentication. */
-    private boolean deferred;
 
     private Future<Void> lastWrite = Future.succeededFuture();
 
@@ -70,7 +67,7 @@ final class SessionCredentials {
     }
 
     /** Writes the binding after any write in progress. */
-    Future<Void> write() {
+    private Future<Void> write() {
         lastWrite = lastWrite.transform(previous -> connection.isOpen() ? writeNow() : Future.succeededFuture());
         return lastWrite;
     }
@@ -80,10 +77,6 @@ final class SessionCredentials {
         DataTree tree = loop.view().tree();
         SessionBinding binding = SessionBinding.of(tree, loop.policy(), processor.sessionId());
         if (processor.isReadOnly()) {
-            return Future.succeededFuture();
-        } else if (binding == null && !loop.bindsSessions()) {
-            deferred = true;
-            loop.bindLater(this);
             return Future.succeededFuture();
         } else if (binding == null) {
             return submit(SessionBinding.create(processor.sessionId(), processor.attachment(), presented));
@@ -108,7 +101,6 @@ final class SessionCredentials {
                 return Future.failedFuture("the leader rejected the session's binding: " + failed.why());
             }
             awaitingOwner = false;
-            deferred = false;
             return Future.succeededFuture();
         });
     }
@@ -120,29 +112,12 @@ final class SessionCredentials {
     }
 
     private void onRevoked(String reason) {
-        RequestProcessor processor = connection.processor;
-        boolean renewable = deferred || !loop.bindsSessions();
-        if (renewable && !awaitingOwner && !processor.isReadOnly()) {
-            expireSession(processor.sessionId());
-        }
         connection.close("the credentials are no longer valid: " + reason);
-    }
-
-    /** Without a binding that all servers enforce, the client could keep the session alive by reconnecting. */
-    private void expireSession(long id) {
-        loop.view()
-                .submit(Submission.ofServer(new Request.ExpireSession(id)))
-                .onFailure(e -> loop.logRejection(
-                        "revoked",
-                        "cannot close session 0x" + Long.toHexString(id)
-                                + " after its credentials became invalid; it stays open until it expires: "
-                                + e.getMessage()));
     }
 
     /** Called when the connection closes. */
     void release() {
         unbindActions.values().forEach(Runnable::run);
-        loop.cancelBinding(this);
     }
 
     /** Returns whether a client may send the request before it has authenticated as the session's owner. */

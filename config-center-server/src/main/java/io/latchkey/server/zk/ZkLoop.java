@@ -65,7 +65,6 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     static final int BACKLOG = 4_096;
     private static final int SWEEP_MS_MIN = 10;
     private static final int SWEEP_MS_MAX = 500;
-    private static final int BINDINGS_PER_SWEEP = 500;
 
     final ZkServer server;
     final WatchTable watches;
@@ -98,9 +97,6 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     /** The connections that are read-only until there is a leader. */
     private final Set<ZkConnection> readOnly = new LinkedHashSet<>();
-
-    /** The authenticated sessions that are bound once the cluster supports it. */
-    private final Set<SessionCredentials> unbound = new LinkedHashSet<>();
 
     private final List<ZkConnection> ended = new ArrayList<>();
     private final List<ZkConnection> touched = new ArrayList<>();
@@ -559,7 +555,6 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         reportHeartbeats();
         view().catchUp();
         recheckCredentials(policy()); // Also keeps an idle loop from retaining the tree of its last read.
-        bindDeferredSessions();
         server.unrestoredWatches.removeEndedSessions(view().tree());
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
             flushTokenUsage();
@@ -586,32 +581,6 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         PasswordChecker signIns = server.signIn.passwords();
         if (signIns != null) {
             signIns.tokens().recordUse(authentication, WallClock.nowMs());
-        }
-    }
-
-    boolean bindsSessions() {
-        return server.signIn.bindsSessions().test(view().tree());
-    }
-
-    void bindLater(SessionCredentials session) {
-        unbound.add(session);
-    }
-
-    void cancelBinding(SessionCredentials session) {
-        unbound.remove(session);
-    }
-
-    private void bindDeferredSessions() {
-        if (unbound.isEmpty() || !bindsSessions()) {
-            return;
-        }
-        for (SessionCredentials session :
-                unbound.stream().limit(BINDINGS_PER_SWEEP).toList()) {
-            unbound.remove(session);
-            session.write().onFailure(failure -> {
-                warn("binding", "cannot bind a session to its credential; will retry: " + failure.getMessage());
-                unbound.add(session);
-            });
         }
     }
 

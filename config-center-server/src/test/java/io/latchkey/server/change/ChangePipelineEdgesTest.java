@@ -17,7 +17,6 @@ import io.latchkey.server.http.ScriptedEngine;
 import io.latchkey.server.http.StandaloneHttpServer;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.rollout.RolloutRecords;
 import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.core.QuorumConfig;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Changes at the default namespace limit, on a lagging server, and while another member runs an earlier release. */
+/** Changes at the default namespace limit and on a lagging server. */
 @Tag("e2e")
 class ChangePipelineEdgesTest {
     private static final String SHOP = "/api/v1/namespaces/shop";
@@ -58,17 +57,13 @@ class ChangePipelineEdgesTest {
     @BeforeEach
     void start() {
         engine.serve();
-        otherMemberHasLevel(Feature.SUPPORTED_LEVEL);
+        server.receiveStatus(2, JsonObject.of("role", "FOLLOWING", "dataBytesMax", 4_000_000));
         ok(server.put(SHOP + "/keys/a", "1"));
     }
 
     @AfterEach
     void stop() {
         server.close();
-    }
-
-    private void otherMemberHasLevel(int level) {
-        server.receiveStatus(2, JsonObject.of("role", "FOLLOWING", "dataBytesMax", 4_000_000, "featureLevel", level));
     }
 
     private static HttpResponse<String> ok(HttpResponse<String> response) {
@@ -97,45 +92,6 @@ class ChangePipelineEdgesTest {
     private static void assertFull(HttpResponse<String> response) {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(409);
         assertThat(response.body()).contains("memory limit");
-    }
-
-    @Test
-    void rotating_a_token_requires_every_member_to_support_it() {
-        otherMemberHasLevel(Feature.TOKEN_ROTATION.level - 1);
-
-        assertThat(server.post("/api/v1/access/tokens/abcdefgh/rotate", new JsonObject())
-                        .body())
-                .contains("feature level 6");
-    }
-
-    @Test
-    void the_backup_rule_requires_every_member_to_support_it() {
-        otherMemberHasLevel(Feature.BACKUP_RULE.level - 1);
-
-        assertThat(server.put("/api/v1/access/roles/backup", "{\"rules\": [\"backup server\"]}", JSON)
-                        .body())
-                .contains("feature level 6");
-    }
-
-    @Test
-    void assigning_a_scope_role_requires_every_member_to_support_it() {
-        otherMemberHasLevel(Feature.SCOPE_ROLES.level - 1);
-
-        assertThat(server.post("/api/v1/access/tokens", JsonObject.of("name", "a", "roles", JsonArray.of("scope:prod")))
-                        .body())
-                .contains("feature level 6", "\"reason\":\"feature-level\"");
-    }
-
-    @Test
-    void rollout_policies_and_gates_require_every_member_to_support_them() {
-        otherMemberHasLevel(4);
-        JsonObject gated = changes(1, "2").put("steps", JsonArray.of("1", "gate"));
-
-        assertThat(server.put(SHOP + "/settings", "{\"rolloutRequired\": true}", JSON)
-                        .body())
-                .contains("feature level 5");
-        assertThat(server.post(SHOP + "/rollouts", gated).body()).contains("feature level 5");
-        ok(server.put(SHOP + "/settings", "{\"rolloutRequired\": false}", JSON));
     }
 
     @Test
@@ -269,11 +225,8 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void recreated_draft_restarts_at_version_1_below_feature_level_5() {
-        otherMemberHasLevel(4);
-        assertThat(saveAndDiscardDraft()).isEqualTo(1);
-        assertThat(saveAndDiscardDraft()).isEqualTo(1);
-        otherMemberHasLevel(5);
+    void recreated_draft_continues_its_versions() {
+assertThat(saveAndDiscardDraft()).isEqualTo(1);
         assertThat(saveAndDiscardDraft()).isEqualTo(2);
     }
 
@@ -285,40 +238,11 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void purge_deletes_the_release_counter_only_from_feature_level_5() {
+    void purge_deletes_the_release_counter() {
         ok(server.delete(SHOP + "/keys/a"));
         ok(server.delete(SHOP));
-        otherMemberHasLevel(4);
-        ok(server.post("/api/v1/memory/free", JsonObject.of("namespace", "shop")));
         assertThat(server.tree().node("/latchkey/releases/shop")).isNotNull();
-        otherMemberHasLevel(5);
         ok(server.post("/api/v1/memory/free", JsonObject.of("namespace", "shop")));
         assertThat(server.tree().node("/latchkey/releases/shop")).isNull();
-    }
-
-    @Test
-    void claims_and_the_overlay_rule_require_every_member_to_support_them() {
-        otherMemberHasLevel(5);
-
-        assertThat(server.post(SHOP + "/claims", new JsonObject()).body()).contains("feature level 6");
-        assertThat(server.put(SHOP + "/settings", "{\"rolloutOverlays\": true}", JSON)
-                        .body())
-                .contains("feature level 6");
-        assertThat(server.put(SHOP + "/settings", "{\"rolloutRequired\": true, \"rolloutOverlays\": false}", JSON)
-                        .body())
-                .contains("rolloutRequired")
-                .doesNotContain("rolloutOverlays", "rolloutWarning");
-    }
-
-    @Test
-    void descriptions_stay_readable_but_cannot_be_changed_below_feature_level_6() {
-        JsonObject change = JsonObject.of("key", "a", "description", "first");
-        JsonObject body = JsonObject.of("changes", JsonArray.of(change));
-        assertThat(server.post(SHOP + "/descriptions", body).statusCode()).isEqualTo(204);
-        otherMemberHasLevel(5);
-        change.put("description", "second");
-
-        assertThat(server.post(SHOP + "/descriptions", body).body()).contains("feature level 6");
-        assertThat(server.get(SHOP + "/descriptions").body()).contains("first");
     }
 }

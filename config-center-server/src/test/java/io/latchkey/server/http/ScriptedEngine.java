@@ -70,7 +70,7 @@ public final class ScriptedEngine implements ZabServer {
                         Stream.of(
                                 new RevisionRule(history),
                                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED),
-                                new GrayHistoryRule(tree -> true)))
+                                new GrayHistoryRule()))
                 .toList());
     }
 

@@ -1,72 +1,72 @@
 package io.latchkey.server.membership;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
+import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import io.latchkey.zab.core.Phase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.monitoring.ServerStatus;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.Role;
+import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class FeatureLevelsTest {
     private static final QuorumConfig THREE = QuorumConfig.majorityOf(1, 2, 3);
+    private static final int NEXT = FeatureLevels.SUPPORTED + 1;
 
-    private final FeatureLevels features = new FeatureLevels(1);
+    private static ClusterStatus server(int id, FeatureLevels features) {
+        ServerState state = new ServerState(id, Role.FOLLOWING, Phase.BROADCAST, 7, 2);
+        EngineStatus own = EngineStatus.unmeasured(state, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
+        return new ClusterStatus(() -> own, new ClusterCapacity(MemoryBudget.ofProcess()), features);
+    }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "0 | \"epoch\": 1",
-                "1 | \"users\": true",
-                "2 | \"users\": true, \"dataBytesMax\": 1000",
-                "7 | \"users\": true, \"dataBytesMax\": 1000, \"featureLevel\": 7"
-            })
-    void feature_level_is_derived_from_the_status_of_every_release(int level, String fields) {
-        byte[] status = ("{\"role\": \"FOLLOWING\", " + fields + "}").getBytes(UTF_8);
-        assertThat(ServerStatus.decode(status).featureLevel()).isEqualTo(level);
+    private static byte[] status(int id, int level) {
+        return server(id, new FeatureLevels(id, level)).localStatus();
+    }
+
+    /** Released servers disable users, rollouts and other features while a member reports less. */
+    @Test
+    void a_server_reports_level_6() {
+        JsonObject status = new JsonObject(Buffer.buffer(server(1, new FeatureLevels(1)).localStatus()));
+
+        assertThat(status.getInteger("featureLevel")).isEqualTo(6);
     }
 
     @Test
-    void cluster_feature_level_is_the_lowest_member_level() {
-        features.reported().put(2, Feature.SUPPORTED_LEVEL + 1);
-        assertThat(features.level(THREE)).as("server 3 is unknown").isZero();
+    void the_next_level_applies_only_while_every_member_has_reported_it() {
+        FeatureLevels features = new FeatureLevels(1, NEXT);
+        ClusterStatus upgraded = server(1, features);
 
-        features.reported().put(3, 1);
-        assertThat(features.supports(Feature.USERS, THREE)).isTrue();
-        assertThat(features.unsupportedReason(Feature.REVIEWS, THREE))
-                .contains("level 2")
-                .endsWith("server 3");
-        assertThat(features.level(QuorumConfig.majorityOf(1, 2))).isEqualTo(Feature.SUPPORTED_LEVEL);
+        upgraded.onStatus(2, status(2, NEXT + 1));
+        assertThat(features.level(THREE)).as("server 3 is unknown").isEqualTo(6);
+        assertThat(features.level(QuorumConfig.majorityOf(1, 2))).isEqualTo(NEXT);
 
-        features.reported().put(3, Feature.SUPPORTED_LEVEL);
-        assertThat(features.unsupportedReason(Feature.UNDO_RETENTION, THREE)).isNull();
+        upgraded.onStatus(3, status(3, NEXT));
+        upgraded.onLinkDown(3);
+        assertThat(features.level(THREE)).isEqualTo(NEXT);
 
-        features.reported().put(3, 2);
-        assertThat(features.supports(Feature.UNDO_RETENTION, THREE)).isFalse();
-    }
-
-    @Test
-    void a_member_is_older_only_if_it_has_reported_a_lower_level() {
-        assertThat(features.hasOlderMember(Feature.SESSION_BINDING, THREE)).isFalse();
-
-        features.reported().put(2, Feature.SESSION_BINDING.level - 1);
-
-        assertThat(features.hasOlderMember(Feature.SESSION_BINDING, THREE)).isTrue();
+        upgraded.onStatus(3, status(3, FeatureLevels.SUPPORTED));
+        assertThat(features.level(THREE)).as("server 3 was rolled back").isEqualTo(FeatureLevels.SUPPORTED);
     }
 
     @Test
     void a_member_that_is_down_keeps_its_level_across_a_restart(@TempDir Path dir) {
+        FeatureLevels features = new FeatureLevels(1, NEXT);
         MemberReportedValuesFile.attach(dir.resolve("levels"), features.reported(), Runnable::run);
-        features.reported().put(2, 2);
-        features.reported().put(3, 3);
+        features.reported().put(2, NEXT);
+        features.reported().put(3, NEXT);
 
-        FeatureLevels restarted = new FeatureLevels(1);
+        FeatureLevels restarted = new FeatureLevels(1, NEXT);
         MemberReportedValuesFile.attach(dir.resolve("levels"), restarted.reported(), Runnable::run);
 
-        assertThat(restarted.level(THREE)).isEqualTo(2);
+        assertThat(restarted.level(THREE)).isEqualTo(NEXT);
     }
 }

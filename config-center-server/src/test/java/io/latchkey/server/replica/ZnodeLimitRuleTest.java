@@ -27,29 +27,18 @@ class ZnodeLimitRuleTest {
     }
 
     @Test
-    void large_znodes_require_the_feature_level() {
-        WriteRule mixed = new ZnodeLimitRule(tree -> "upgrade server 3");
-        String longest = "/" + "n".repeat(4_095);
+    void limits_only_config_znodes_and_path_depth() {
+        WriteRule rule = new ZnodeLimitRule();
         try (LogCapture log = new LogCapture(ZnodeLimitRule.class)) {
-            assertThat(create(mixed, longest, MIB)).isNull();
-            assertThat(create(mixed, longest + "n", 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            assertThat(create(mixed, longest, 0, CreateMode.EPHEMERAL_SEQUENTIAL))
-                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            assertThat(mixed.authorize(DataTree.empty(), new Request.SetData("/a", new byte[MIB + 1], -1), CONTEXT))
-                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            assertThat(log.messages().get(0)).endsWith("(4097 characters): upgrade server 3");
-        }
-    }
-
-    @Test
-    void current_feature_level_limits_only_config_znodes_and_path_depth() {
-        WriteRule current = new ZnodeLimitRule(tree -> null);
-        try (LogCapture log = new LogCapture(ZnodeLimitRule.class)) {
-            assertThat(create(current, "/" + "n".repeat(100_000), 2 * MIB)).isNull();
-            assertThat(create(current, "/configs/books", 2 * MIB)).isNull();
-            assertThat(create(current, "/config/a/" + "n".repeat(4_096), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            assertThat(create(current, "/config/a/b", MIB + 1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-            assertThat(create(current, "/a".repeat(2_049), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(rule, "/" + "n".repeat(100_000), 2 * MIB)).isNull();
+            assertThat(create(rule, "/configs/books", 2 * MIB)).isNull();
+            assertThat(create(rule, "/config/a/" + "n".repeat(4_096), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            String longestKey = "/config/a/" + "n".repeat(4_086);
+assertThat(create(rule, longestKey, MIB)).isNull();
+assertThat(create(rule, longestKey, 0, CreateMode.EPHEMERAL_SEQUENTIAL)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+assertThat(rule.authorize(DataTree.empty(), new Request.SetData("/config/a/b", new byte[MIB + 1], -1), CONTEXT)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+assertThat(create(rule, "/config/a/b", MIB + 1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(rule, "/a".repeat(2_049), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
             assertThat(String.join("\n", log.messages()))
                     .contains("key length limit", "value size limit", "path depth limit");
         }

@@ -118,7 +118,7 @@ class HarmlessSituationsTest {
         service("app", 4, 0);
         KeyWrite other = new KeyWrite(new ConfigKey("shop", "other"), new byte[1], WriteCondition.NONE);
         assertThat(shop.commit(new RolloutWrite.Create(
-                        "shop", List.of(other), shop.plan(STEPS, false, null), shop.wallMs(), null)))
+                        "shop", List.of(other), shop.plan(STEPS, false, null), shop.wallMs())))
                 .isTrue();
         shop.start(STEPS, false, Duration.ofMinutes(1));
         assertCompletes(true);
@@ -200,7 +200,7 @@ class HarmlessSituationsTest {
         shop.start(STEPS).runToHold(3);
         shop.fleet.get(0).stop(false);
         assertThat(shop.runToOutcome().type().state).isEqualTo(RolloutState.ROLLED_BACK);
-        shop.commit(new RolloutRetry("shop", 1, false, shop.wallMs(), null));
+        shop.commit(new RolloutRetry("shop", 1, false, shop.wallMs()));
         assertCompletes(true);
     }
 }

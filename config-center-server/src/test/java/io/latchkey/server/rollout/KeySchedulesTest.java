@@ -19,15 +19,15 @@ class KeySchedulesTest {
     private final SimulatedRollout shop = new SimulatedRollout(2);
 
     private boolean schedule(
-            ConfigKey key, @Nullable String value, int minutes, String steps, @Nullable String unsupported) {
+            ConfigKey key, @Nullable String value, int minutes, String steps) {
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
         RolloutPlan plan = shop.plan(steps, false, Duration.ofMinutes(minutes));
         return shop.commit(new RolloutWrite.Create(
-                "shop", List.of(new KeyWrite(key, bytes, WriteCondition.NONE)), plan, shop.wallMs(), unsupported));
+                "shop", List.of(new KeyWrite(key, bytes, WriteCondition.NONE)), plan, shop.wallMs()));
     }
 
     private void schedule(String value, int minutes) {
-        assertThat(schedule(KEY, value, minutes, "", null)).isTrue();
+        assertThat(schedule(KEY, value, minutes, "")).isTrue();
     }
 
     private boolean resume(int number) {
@@ -43,7 +43,7 @@ class KeySchedulesTest {
     void each_change_is_published_at_its_time() {
         schedule(OLD, 30);
         schedule("on", 10);
-        assertThat(schedule(KEY, "stepwise", 20, "1,all", null)).isTrue();
+        assertThat(schedule(KEY, "stepwise", 20, "1,all")).isTrue();
 
         shop.run(5 * MINUTE_MS);
         for (String expected : List.of("on", "stepwise", OLD)) {
@@ -83,8 +83,8 @@ class KeySchedulesTest {
 
     @Test
     void later_scheduled_change_supersedes_an_unfinished_rollout() {
-        schedule(KEY, "on", 1, "1,gate,all", null);
-        schedule(KEY, "off", 5, "1,all", null);
+        schedule(KEY, "on", 1, "1,gate,all");
+        schedule(KEY, "off", 5, "1,all");
 
         shop.run(10 * MINUTE_MS);
 
@@ -95,8 +95,8 @@ class KeySchedulesTest {
     @Test
     void scheduled_deletion_supersedes_the_unfinished_rollout_that_creates_its_key() {
         ConfigKey banner = new ConfigKey("shop", "banner");
-        schedule(banner, "sale", 1, "1,gate,all", null);
-        schedule(banner, null, 5, "", null);
+        schedule(banner, "sale", 1, "1,gate,all");
+        schedule(banner, null, 5, "");
 
         shop.run(10 * MINUTE_MS);
 
@@ -119,10 +119,10 @@ class KeySchedulesTest {
     @Test
     void scheduled_changes_can_create_delete_and_recreate_a_key() {
         ConfigKey banner = new ConfigKey("shop", "banner");
-        assertThat(schedule(banner, null, 2, "", null)).isFalse();
-        schedule(banner, "sale", 1, "", null);
-        schedule(banner, null, 2, "", null);
-        schedule(banner, "again", 3, "", null);
+        assertThat(schedule(banner, null, 2, "")).isFalse();
+        schedule(banner, "sale", 1, "");
+        schedule(banner, null, 2, "");
+        schedule(banner, "again", 3, "");
 
         shop.run(4 * MINUTE_MS);
 
@@ -133,7 +133,7 @@ class KeySchedulesTest {
     @Test
     void promotion_is_rejected_after_the_key_was_created_and_deleted_again() {
         ConfigKey banner = new ConfigKey("shop", "banner");
-        schedule(banner, "sale", 10, "", null);
+        schedule(banner, "sale", 10, "");
         shop.commit(new KeyWrite(banner, "draft".getBytes(StandardCharsets.UTF_8), WriteCondition.NONE));
         shop.commit(new KeyWrite(banner, null, WriteCondition.NONE));
 
@@ -143,15 +143,9 @@ class KeySchedulesTest {
     }
 
     @Test
-    void second_scheduled_change_of_a_key_requires_support_from_every_server() {
-        assertThat(schedule(KEY, "on", 1, "", "server 2 is too old")).isTrue();
-        assertThat(schedule(KEY, "off", 2, "", "server 2 is too old")).isFalse();
-    }
-
-    @Test
     void due_changes_wait_in_order_for_an_unrelated_rollout() {
-        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all", null);
-        schedule(KEY, "on", 2, "1,all", null);
+        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all");
+        schedule(KEY, "on", 2, "1,all");
         schedule("off", 3);
 
         shop.run(20 * MINUTE_MS);
@@ -165,8 +159,8 @@ class KeySchedulesTest {
 
     @Test
     void wait_for_another_rollout_ends_after_a_day_with_the_values_retained() {
-        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all", null);
-        schedule(KEY, "on", 1, "1,all", null);
+        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all");
+        schedule(KEY, "on", 1, "1,all");
         shop.run(5 * MINUTE_MS);
         assertThat(states().get(0)).isEqualTo(RolloutState.SCHEDULED);
 
@@ -181,7 +175,7 @@ class KeySchedulesTest {
     }
 
     private boolean retry(int number, boolean overwrite) {
-        return shop.commit(new RolloutRetry("shop", number, overwrite, shop.wallMs(), null));
+        return shop.commit(new RolloutRetry("shop", number, overwrite, shop.wallMs()));
     }
 
     @Test
@@ -216,11 +210,11 @@ class KeySchedulesTest {
     @Test
     void immediate_rollout_cannot_delete_a_key_that_only_a_schedule_creates() {
         ConfigKey banner = new ConfigKey("shop", "banner");
-        schedule(banner, "sale", 10, "", null);
+        schedule(banner, "sale", 10, "");
         List<KeyWrite> deletion = List.of(new KeyWrite(banner, null, WriteCondition.NONE));
         RolloutPlan now = shop.plan("1,all", false, Duration.ofMinutes(1)).startingNow();
 
-        assertThat(shop.commit(new RolloutWrite.Create("shop", deletion, now, shop.wallMs(), null)))
+        assertThat(shop.commit(new RolloutWrite.Create("shop", deletion, now, shop.wallMs())))
                 .isFalse();
     }
 }

@@ -76,13 +76,6 @@ class RolloutCoverageTest {
         assertThat(shop.nowMs - pausedMs).isGreaterThan(3 * HOLD_MS);
     }
 
-    @Test
-    void resume_excuses_nothing_while_a_server_is_too_old() {
-        shop.start("all").runToOutcome();
-        shop.commit(new RolloutWrite.Control("shop", 1, UserAction.RESUME, -1, shop.wallMs(), false));
-        assertOutcome(RolloutState.PAUSED, false);
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"HANGS", "EXITS", "NEEDS_RESTART", "UNREADY"})
     void only_a_resume_excuses_a_required_application(Reaction reaction) {

@@ -240,16 +240,6 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void rollout_does_not_advance_while_a_server_is_too_old_but_still_rolls_back() {
-        shop.start("1,all").runToHold(1);
-        shop.supported = false;
-        shop.run(10 * HOLD_MS);
-        assertThat(shop.rollout().step()).isEqualTo(1);
-        shop.reactions = subscriber -> Reaction.REJECTS;
-        assertOutcome(Transition.ROLLED_BACK, Cause.REJECTED, 1);
-    }
-
-    @Test
     void clients_that_cannot_report_are_selected_last_and_provide_no_evidence() {
         shop = new SimulatedRollout(1);
         IntStream.range(0, 5).forEach(i -> shop.add("nacos", "nacos-" + i, ConfigSubscriber.POLLING));

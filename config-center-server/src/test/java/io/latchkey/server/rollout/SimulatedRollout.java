@@ -215,9 +215,7 @@ final class SimulatedRollout {
     /** Runs before the instances in each tick. */
     Runnable onTick = () -> {};
 
-    boolean applicationRulesSupported = true;
     long nowMs;
-    boolean supported = true;
     boolean clockTrusted = true;
 
     /** Whether the other servers respond when the leader requests their subscribers. */
@@ -327,7 +325,7 @@ final class SimulatedRollout {
 
     SimulatedRollout start(String steps, boolean pauseOnHarm, @Nullable Duration delay) {
         KeyWrite edit = new KeyWrite(KEY, NEW.getBytes(StandardCharsets.UTF_8), WriteCondition.NONE);
-        if (!commit(new RolloutWrite.Create("shop", List.of(edit), plan(steps, pauseOnHarm, delay), wallMs(), null))) {
+        if (!commit(new RolloutWrite.Create("shop", List.of(edit), plan(steps, pauseOnHarm, delay), wallMs()))) {
             throw new AssertionError("the rollout was rejected");
         }
         return this;
@@ -413,7 +411,6 @@ final class SimulatedRollout {
                 instance.run();
             }
         }
-        faultMs = supported ? faultMs : nowMs;
         return leader
                 .evaluate(
                         new RolloutEvaluator.Round(
@@ -422,9 +419,7 @@ final class SimulatedRollout {
                                 nowMs,
                                 faultMs,
                                 START_MS + nowMs,
-                                clockTrusted,
-                                supported,
-                                applicationRulesSupported),
+                                clockTrusted),
                         gossipSynced ? tree.zxid() : 0)
                 .stream()
                 .map(RolloutEvaluator.Proposal::commit)

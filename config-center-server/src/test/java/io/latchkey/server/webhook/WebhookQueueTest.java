@@ -94,11 +94,11 @@ class WebhookQueueTest {
         assertThat(queue().lost()).isEqualTo(5);
         assertThat(head().getInteger("release")).isEqualTo(6);
         WebhookHealth health = new WebhookHealth(tree);
-        assertThat(health.alerts(NOW_MS, feature -> null))
+        assertThat(health.alerts(NOW_MS))
                 .singleElement()
                 .asString()
                 .contains("'ci' lost events");
-        assertThat(health.alerts(NOW_MS + TimeUnit.HOURS.toMillis(1), feature -> null))
+        assertThat(health.alerts(NOW_MS + TimeUnit.HOURS.toMillis(1)))
                 .isEmpty();
     }
 
@@ -171,15 +171,10 @@ class WebhookQueueTest {
     void definition_uses_version_2_only_with_a_chat_format_or_credentials() {
         Webhook chat = webhook("chat", WebhookFormat.SLACK, WebhookCredentials.NONE);
         Webhook authorized = webhook("api", WebhookFormat.STANDARD, new WebhookCredentials("Bearer a", null));
-        commit(new WebhookStore(tree).add(chat));
-
-        assertThat(List.of(webhook, chat, authorized))
+        
+assertThat(List.of(webhook, chat, authorized))
                 .extracting(each -> new JsonObject(Buffer.buffer(each.encode())).getInteger("v"))
                 .containsExactly(1, 2, 2);
-        assertThat(new WebhookHealth(tree).alerts(NOW_MS, feature -> feature.level > 4 ? "upgrade server 2" : null))
-                .singleElement()
-                .asString()
-                .contains("'chat'");
     }
 
     @Test
@@ -231,16 +226,6 @@ class WebhookQueueTest {
         assertThat(tree.node(ReservedPath.WEBHOOK_STATE).childCount()).isZero();
         assertThat(queue().recordAttempt(1, AttemptResult.ofStatus(200), NOW_MS))
                 .isNull();
-    }
-
-    @Test
-    void a_downgraded_member_raises_an_alert_only_if_there_are_webhooks() {
-        assertThat(new WebhookHealth(tree).alerts(NOW_MS, feature -> "upgrade server 2"))
-                .singleElement()
-                .asString()
-                .contains("upgrade server 2");
-        assertThat(new WebhookHealth(DataTree.empty()).alerts(NOW_MS, feature -> "upgrade server 2"))
-                .isEmpty();
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -319,50 +318,5 @@ class SessionRevocationTest extends ThreeServerTestBase {
         setDisabled("first", true);
 
         assertThat(canResume(3, session)).isFalse();
-    }
-
-    @Test
-    void a_session_is_bound_once_the_cluster_reaches_the_feature_level() throws Exception {
-        String early = addUser("early");
-        String unbound = addUser("unbound");
-        stop(3);
-        stop(1);
-        Files.writeString(dataDirs.get(1).resolve("member-features"), "3 4\n"); // Server 3 last reported level 4.
-        start(1);
-        until("server 1 is ready", () -> status(1, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
-        ConnectResponse session;
-        try (RawClient client = new RawClient(clientPort(1))) {
-            session = client.connect(0, new byte[16], LONG_MS);
-            authenticate(client, early);
-            assertThat(isBound(session)).isFalse();
-            assertRevocationClosesUnboundSession("unbound", unbound);
-
-            start(3);
-
-            until("the session is bound", () -> isBound(session));
-        }
-        until("server 3 is ready", () -> status(3, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
-        setDisabled("early", true);
-        assertThat(canResume(3, session)).isFalse();
-    }
-
-    /** Without a binding, the client could otherwise keep the session and its locks by reconnecting. */
-    private void assertRevocationClosesUnboundSession(String user, String credentials) throws Exception {
-        try (RawClient client = new RawClient(clientPort(1))) {
-            long start = System.nanoTime();
-            ConnectResponse session = client.connect(0, new byte[16], LONG_MS);
-            authenticate(client, credentials);
-            assertThat(isBound(session)).isFalse();
-
-            setDisabled(user, true);
-
-            until("the session is closed", () -> tree(1).session(session.getSessionId()) == null);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(LONG_MS));
-        }
-    }
-
-    private boolean isBound(ConnectResponse session) {
-        DataTree tree = tree(1);
-        return SessionBinding.of(tree, AccessStore.read(tree), session.getSessionId()) != null;
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A membership change has stopped halfway: an observer is a member, but has never reported its feature level. */
+/** A membership change has stopped halfway: an observer is a member, but has never started. */
 @Tag("e2e")
 class UnstartedMemberTest extends ThreeServerTestBase {
     private static final int SHORT_MS = 4_000;

@@ -24,10 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param items for distinct keys, with the same author and initial audience
  * @param request the ID of a request to add the drafts to, or null
- * @param uniqueVersion whether every server reads the stored version, so that it may differ from the znode's
  */
 public record DraftSave(
-        String namespace, List<Item> items, @Nullable String request, boolean uniqueVersion) implements DraftWrite {
+        String namespace, List<Item> items, @Nullable String request) implements DraftWrite {
     /**
      * @param draft its version, ID, time, membership and review are ignored; a base of -1 means the key's current version
      * @param expected the expected draft version, 0 if there must be none, or -1 for any
@@ -132,8 +131,8 @@ public record DraftSave(
         return HexFormat.of().toHexDigits(digest.getMostSignificantBits());
     }
 
-    private int nextVersion(DraftStore store, Draft draft) {
-        return uniqueVersion ? DraftVersions.next(store.tree(), draft.key(), store.get(draft.key())) : 0;
+    private static int nextVersion(DraftStore store, Draft draft) {
+        return  DraftVersions.next(store.tree(), draft.key(), store.get(draft.key()));
     }
 
     private static String sharedAudience(List<Draft> drafts) {

@@ -48,9 +48,8 @@ public interface DraftWrite extends ConfigWrite {
      *
      * @param expected the expected draft version, or -1 for any
      * @param revision the expected revision of the request to discard, or null to discard only the draft
-     * @param uniqueVersion see {@link DraftSave}
      */
-    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor, boolean uniqueVersion)
+    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor)
             implements DraftWrite {
         @Override
         public String namespace() {
@@ -93,7 +92,7 @@ public interface DraftWrite extends ConfigWrite {
             return kept.revised(
                     kept.base(),
                     kept.initialAudience(),
-                    uniqueVersion ? DraftVersions.next(config.tree(), kept.key(), kept) : 0,
+                    DraftVersions.next(config.tree(), kept.key(), kept),
                     new Draft.Membership(kept.request(), List.copyOf(editors), kept.savedVersion()));
         }
     }

@@ -2,7 +2,6 @@ package io.latchkey.server.config.history;
 
 import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.zab.tree.DataTree;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,16 +17,15 @@ public interface UndoRetention {
      * Allows it while the namespace and the cluster are both below half of their memory limits. An application that keeps
      * creating and deleting keys therefore cannot fill the server with history.
      *
-     * @param supported whether every member applies this rule when it leads
      * @param dataBytesMax the data limit of the cluster
      */
-    static UndoRetention whileMemoryIsFree(Predicate<DataTree> supported, ToLongFunction<DataTree> dataBytesMax) {
+    static UndoRetention whileMemoryIsFree( ToLongFunction<DataTree> dataBytesMax) {
         return (tree, namespace) -> {
             long limit = dataBytesMax.applyAsLong(tree);
             return tree.memoryBytes() < limit / 2
                     && tree.namespaceUse(namespace).memoryBytes()
                             < NamespaceQuota.of(limit).memoryBytesMax(tree, namespace) / 2
-                    && supported.test(tree);
+                    ;
         };
     }
 }

@@ -15,7 +15,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.authn.SaslDigest;
 import io.latchkey.server.security.authz.AccessDecision;
@@ -145,9 +144,6 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
             throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
         List<String> roles = body.containsKey("roles") ? BodyFields.texts(body, "roles") : null;
-        if (roles != null && roles.stream().anyMatch(Role::isScopeOrReader)) {
-            loop.require(Feature.SCOPE_ROLES);
-        }
         Boolean disabled = body.containsKey("disabled") ? BodyFields.isTrue(body, "disabled") : null;
         String samePerson = body.containsKey(SAME_AS) ? samePerson(body) : null;
         boolean sasl = BodyFields.isTrue(body, "sasl");
@@ -155,7 +151,6 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
             throw ProblemException.badRequest("\"sasl\": true requires a new \"password\"");
         }
         loop.requireServing();
-        requireFeatureLevel();
         AuthenticatedCaller caller = request.caller();
         Future<@Nullable String> hash = password == null
                 ? Future.succeededFuture()
@@ -200,13 +195,6 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
             throw AccessChangeException.conflict("'" + user.name() + "' is an SSO user of " + account.issuer()
                     + ", whose roles come from the identity provider's groups. An SSO user can only be disabled or"
                     + " removed; choose another name for a local user");
-        }
-    }
-
-    /** Existing users must stay manageable, so only the first one depends on the feature level. */
-    private void requireFeatureLevel() {
-        if (loop.policy(loop.latest()).isOpen()) {
-            loop.require(Feature.USERS);
         }
     }
 
@@ -274,9 +262,6 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         List<Permission> rules = BodyFields.parseOrReject(() ->
                 BodyFields.texts(body, "rules").stream().map(Permission::parse).toList());
         AuthenticatedCaller caller = request.caller();
-        if (rules.stream().anyMatch(rule -> rule.verb() == Action.BACKUP)) {
-            loop.require(Feature.BACKUP_RULE);
-        }
         Role role = new Role(name, rules);
         int seen = BodyFields.expectedVersion(body);
         request.respond(loop.changeAccess(request, change -> {

@@ -17,7 +17,6 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.membership.ClusterCapacity;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.LeaseRenewals;
 import io.latchkey.server.monitoring.LocatedPresence;
@@ -106,7 +105,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put(
                         "featureLevel",
                         cluster.status().features().level(cluster.membership().of(tree)))
-                .put("supportedFeatureLevel", Feature.SUPPORTED_LEVEL)
+                .put("supportedFeatureLevel", cluster.status().features().supported())
                 .put("membersVersion", cluster.membership().version(tree))
                 .put("servers", ServerList.of(status, cluster.membership().of(tree), cluster.status()));
         request.respond(ApiResponse.ok(json));

@@ -56,7 +56,7 @@ final class ClusterWarnings {
             add("certificate", port.alert());
         }
         addAll("access-token", new TokenHealth(loop, tree).alerts(caller));
-        addAll("webhook", new WebhookHealth(tree).alerts(loop.wallClockMs(), loop::unsupportedReason));
+        addAll("webhook", new WebhookHealth(tree).alerts(loop.wallClockMs()));
         loop.dependencies()
                 .alerts()
                 .kindsByMessage()

@@ -24,7 +24,6 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -66,7 +65,6 @@ public record MemoryRoutes(HttpLoopContext loop) {
 
     private void show(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        boolean purgesNamespaces = purgesNamespaces();
         loop.readInBackground(request, tree -> {
             long limit = loop.cluster().dataBytesMax(tree);
             long inNamespaces = tree.namespaceUses().values().stream()
@@ -81,7 +79,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     .put("dataBytesMax", limit)
                     .put("namespaceBytes", inNamespaces)
                     .put("sessionScopedBytes", tree.sessionScopedBytes())
-                    .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit), purgesNamespaces))
+                    .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit)))
                     .put("znodes", znodes(tree, caller))
                     .put(
                             "scopes",
@@ -98,7 +96,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
     }
 
     private JsonArray namespaces(
-            DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota, boolean purgesNamespaces) {
+            DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
         JsonArray listed = new JsonArray();
         tree.namespaceUses().keySet().stream()
                 .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
@@ -107,7 +105,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                         .thenComparing(Comparator.naturalOrder()))
                 .limit(LISTED_MAX)
                 .forEach(name -> {
-                    NamespaceMemory memory = memory(tree, name, purgesNamespaces);
+                    NamespaceMemory memory = memory(tree, name);
                     listed.add(new JsonObject()
                             .put("namespace", name)
                             .put("bytes", memory.total())
@@ -121,17 +119,11 @@ public record MemoryRoutes(HttpLoopContext loop) {
         return listed;
     }
 
-    private boolean purgesNamespaces() {
-        return loop.unsupportedReason(Feature.NAMESPACE_PURGE) == null;
-    }
-
-    /** Everything that a deleted namespace has left behind counts as deleted, if the cluster can purge it. */
-    private NamespaceMemory memory(DataTree tree, String namespace, boolean purgesNamespaces) {
+    /** Everything that a deleted namespace has left behind counts as deleted. */
+    private NamespaceMemory memory(DataTree tree, String namespace) {
         NamespaceMemory memory =
                 NamespaceMemory.of(tree, namespace, loop.dependencies().pending());
-        long remains = purgesNamespaces
-                ? new NamespacePurge(namespace, loop.dependencies().pending()).bytes(tree)
-                : 0;
+        long remains = new NamespacePurge(namespace, loop.dependencies().pending()).bytes(tree);
         return remains == 0 ? memory : memory.asDeleted(remains);
     }
 
@@ -194,7 +186,6 @@ public record MemoryRoutes(HttpLoopContext loop) {
         request.require(Action.ADMINISTER, Resource.namespace(namespace));
         loop.requireServing();
         Vertx vertx = request.context().vertx();
-        boolean purgesNamespaces = purgesNamespaces();
         request.respond(loop.withTimeout(loop.view().sync())
                 .compose(tree -> {
                     if (!all && !tree.namespaceUses().containsKey(namespace)) {
@@ -204,7 +195,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     return vertx.executeBlocking(
                             () -> Purgeable.of(
                                     names,
-                                    name -> memory(tree, name, purgesNamespaces),
+                                    name -> memory(tree, name),
                                     oldVersions,
                                     all ? 0 : new EmptyPrefixPurge(namespace).bytes(tree)),
                             false);
@@ -256,7 +247,6 @@ public record MemoryRoutes(HttpLoopContext loop) {
         String action = oldVersions ? "purge history" : "purge deleted keys";
         Promise<Void> done = Promise.promise();
         Deque<ConfigWrite> remaining = new ArrayDeque<>();
-        boolean purgesNamespaces = purgesNamespaces();
         for (String namespace : found.namespaces()) {
             remaining.add(new HistoryPurge(namespace, oldVersions));
             if (oldVersions) {
@@ -266,9 +256,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
             if (found.emptyPrefixes()) {
                 remaining.add(new EmptyPrefixPurge(namespace));
             }
-            if (purgesNamespaces) {
-                remaining.add(new NamespacePurge(namespace, loop.dependencies().pending()));
-            }
+            remaining.add(new NamespacePurge(namespace, loop.dependencies().pending()));
         }
         AuditEventRecorder.add(loop.view(), caller.attribution(), action, target, "begun")
                 .onSuccess(recorded -> purgeNext(request, remaining, done))

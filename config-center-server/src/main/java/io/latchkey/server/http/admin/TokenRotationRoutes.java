@@ -12,7 +12,6 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
@@ -45,10 +44,6 @@ public record TokenRotationRoutes(HttpLoopContext loop) {
         JsonObject body = BodyFields.of(request, FIELDS);
         long overlapMs = overlapMs(body);
         loop.requireServing();
-        String unsupported = loop.unsupportedReason(Feature.TOKEN_ROTATION);
-        if (unsupported != null) {
-            throw ProblemException.conflict(unsupported);
-        }
         AuthenticatedCaller caller = request.caller();
         TokenLifetimePolicy lives = loop.config().tokenLives();
         TokenFormat text = TokenFormat.generate(

@@ -14,7 +14,6 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.account.PreviousSecretUses;
 import io.latchkey.server.security.account.SessionBinding;
@@ -26,7 +25,6 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
-import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.TokenLineage;
@@ -182,9 +180,6 @@ public record TokenRoutes(HttpLoopContext loop) {
             derived.requireAvailable(personal);
         }
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
-        if (roles.stream().anyMatch(Role::isScopeOrReader)) {
-            loop.require(Feature.SCOPE_ROLES);
-        }
         TokenLifetimePolicy lives = loop.config().tokenLives();
         RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
         if (caller.identity().kind() == Identity.IdentityType.ANYBODY) {

@@ -89,7 +89,6 @@ public final class WebhookRoutes {
                 WebhookFormat.parse(BodyFields.text(body, "format", WebhookFormat.STANDARD.externalName())),
                 new WebhookCredentials(optional(body, "authorization"), optional(body, "serviceSecret")),
                 loop.passwords().random()));
-        loop.require(webhook.feature());
         return change(request, store -> planAdd(store, webhook), 1)
                 .map(store -> new ApiResponse(
                         201,

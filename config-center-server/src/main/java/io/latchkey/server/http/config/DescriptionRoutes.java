@@ -16,7 +16,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -80,7 +79,6 @@ public record DescriptionRoutes(HttpLoopContext loop) {
 
     private void describe(ApiRequest request) {
         loop.requireServing();
-        loop.require(Feature.KEY_DESCRIPTIONS);
         request.respond(request.context()
                 .vertx()
                 .executeBlocking(() -> edits(request), false)

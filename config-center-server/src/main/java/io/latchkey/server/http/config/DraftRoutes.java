@@ -33,7 +33,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Submission.Note;
@@ -143,7 +142,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 request.note(0),
                 initialAudience(request),
                 expectedVersion(request));
-        DraftWrite write = new DraftSave(key.namespace(), List.of(item), request.query(REQUEST), hasUniqueVersions());
+        DraftWrite write = new DraftSave(key.namespace(), List.of(item), request.query(REQUEST));
         applyAndRespond(request, write, done -> {
             Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
             if (saved == null) {
@@ -180,10 +179,6 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                                 failure instanceof ExpansionBudget.ExceededException
                                         ? ProblemException.outcomeUnknown()
                                         : failure)));
-    }
-
-    private boolean hasUniqueVersions() {
-        return !loop.hasOlderMember(Feature.DRAFT_VERSIONS);
     }
 
     private static Draft.Author author(ApiRequest request, Note note) {
@@ -241,7 +236,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                         audience,
                         replaced.getOrDefault(edit.key().key(), 0)))
                 .toList();
-        return apply(request, by, new DraftSave(namespace, items, null, hasUniqueVersions()), done -> {
+        return apply(request, by, new DraftSave(namespace, items, null), done -> {
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
             DraftJson json = json(done.after(), request);
             JsonArray saved =
@@ -335,8 +330,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 request.key(),
                 expectedVersion(request),
                 request.query(REQUEST_REVISION),
-                author(request, request.note(0)),
-                hasUniqueVersions());
+                author(request, request.note(0)));
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
@@ -356,7 +350,6 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         } else if (caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.notAllowed("reviewing a draft requires a signed-in user");
         }
-        loop.require(declines ? Feature.DRAFT_DECLINES : Feature.REVIEWS);
         JsonObject body = request.json(declines ? Set.of("drafts", ReleaseBody.COMMENT) : Set.of("drafts"));
         String objection = declines ? ReleaseBody.note(request, body).comment() : null;
         if (objection != null && objection.isBlank()) {

@@ -30,7 +30,6 @@ import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -244,9 +243,9 @@ public record GrayRoutes(HttpLoopContext loop) {
         } else if (!(body.getValue(ADDRESSES, new JsonArray()) instanceof JsonArray)) {
             throw ProblemException.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
         }
-        if (body.containsKey(INSTANCES) && !BodyFields.texts(body, INSTANCES).isEmpty()) {
-            loop.require(Feature.INSTANCE_TARGETING);
-        }
+        if (body.containsKey(INSTANCES)) {
+BodyFields.texts(body, INSTANCES); // Rejects other types.
+}
         BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
         JsonObject labels = body.getJsonObject(LABELS, new JsonObject());
         if (labels.size() > RULES_MAX

@@ -20,7 +20,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
@@ -103,8 +102,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             return plan == null ? json : json.put(INHERITED_PLAN, plan.copy());
         }
         String warning = overlayWarning(request, config.tree());
-        // Clients send the settings back, and earlier servers reject unknown fields.
-        return warning == null || loop.unsupportedReason(Feature.ROLLOUT_OVERLAYS) != null
+        return warning == null 
                 ? json
                 : json.put(ROLLOUT_WARNING, warning);
     }
@@ -145,12 +143,6 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             throw ProblemException.conflict(
                     "reviews require authentication to distinguish author and approver; create users and sign in first");
         }
-        if (Boolean.TRUE.equals(review)
-                && !NamespaceSettings.of(loop.latest(), request.namespace())
-                        .review()
-                        .needed()) {
-            loop.require(Feature.REVIEWS);
-        }
         Boolean auditReads = optionalBoolean(body, "auditReads");
         NamespaceSettings settings = new NamespaceSettings(
                 description,
@@ -190,20 +182,11 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         boolean replacesPlan = body.containsKey(RolloutSettings.PLAN);
         Boolean required = optionalBoolean(body, RolloutSettings.REQUIRED);
         Boolean overlays = optionalBoolean(body, RolloutSettings.OVERLAYS);
-        UnaryOperator<RolloutSettings> update = now -> new RolloutSettings(
+        return now -> new RolloutSettings(
                 replacesPlan ? plan : now.plan(),
                 required == null ? now.required() : required,
                 overlays == null ? now.overlays() : overlays);
 
-        RolloutSettings current = NamespaceSettings.of(loop.latest(), namespace).rollouts();
-        RolloutSettings next = update.apply(current);
-        if (next.isDefault() && !next.equals(current)) {
-            loop.require(Feature.ROLLOUT_POLICIES);
-        }
-        if (next.overlays() && !current.overlays()) {
-            loop.require(Feature.ROLLOUT_OVERLAYS);
-        }
-        return update;
     }
 
     private static @Nullable Boolean optionalBoolean(JsonObject body, String field) {

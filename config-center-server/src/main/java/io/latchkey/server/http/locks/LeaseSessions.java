@@ -5,7 +5,6 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.lock.LeaseCredentials;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -70,7 +69,7 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
     Future<Boolean> bind(Session session) {
         SessionBinding binding = binding(session, loop.view().tree());
         boolean needed = binding == null
-                ? caller.isAuthenticated() && !loop.hasOlderMember(Feature.SESSION_BINDING)
+                ? caller.isAuthenticated() 
                 : binding.credentials().stream().anyMatch(caller.authentication()::supersedes);
         if (!needed) {
             return Future.succeededFuture(true);

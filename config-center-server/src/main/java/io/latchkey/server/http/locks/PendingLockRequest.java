@@ -13,7 +13,6 @@ import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.replica.NotServingException;
 import io.latchkey.server.replica.OverloadedException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -33,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -166,7 +164,7 @@ public final class PendingLockRequest {
     private Future<QueueEntry> tryEnqueue(Session session) {
         DataTree current = loop.view().tree();
         if (newEntry.queue().startsWith(LockInspector.ELECTIONS) && !hasEntry(session, current)) {
-            rankEntry(session, current);
+            rankEntry();
             if (LeaderLatches.isShared(current, newEntry.queue()) && !hasEntry(session, current)) {
                 return Future.failedFuture(behindLatch());
             }
@@ -191,12 +189,9 @@ public final class PendingLockRequest {
      * Names the entry so that later Curator latches wait for it. The first rank suffices, because a campaign behind a
      * latch is rejected, and it gives every request of the attempt the same name.
      */
-    private void rankEntry(Session session, DataTree tree) {
+    private void rankEntry() {
         String prefix = CuratorLatches.withFirstRank(newEntry.prefix());
-        var ranked = new Request.NewEntry(newEntry.queue(), newEntry.containers(), prefix, newEntry.data());
-        if (!loop.hasOlderMember(Feature.RANKED_CAMPAIGNS) || ranked.findEntry(tree, session.id()) != null) {
-            newEntry = ranked;
-        }
+        newEntry = new Request.NewEntry(newEntry.queue(), newEntry.containers(), prefix, newEntry.data());
     }
 
     private ProblemException behindLatch() {
@@ -257,10 +252,6 @@ public final class PendingLockRequest {
     private ProblemException rejection(ErrorCode reason, DataTree tree) {
         return switch (reason) {
             case NOT_EMPTY -> held(tree);
-            case INVALID_ACL ->
-                ProblemException.conflict(Objects.requireNonNullElse(
-                        loop.unsupportedReason(Feature.MIN_HOLD),
-                        "the leader does not support a minimum hold; upgrade all servers"));
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");

@@ -7,7 +7,6 @@ import io.latchkey.server.http.config.DraftPlans;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.rollout.DraftRollout;
 import io.latchkey.server.rollout.RolloutPlan;
 import io.latchkey.server.rollout.RolloutStore;
@@ -30,9 +29,6 @@ public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
         if (parsed.at() != null) {
             throw ProblemException.badRequest("the plan of a namespace must not have a start time in \"at\"");
         }
-        if (parsed.allowUnverified()) {
-            loop.require(Feature.UNVERIFIED_ROLLOUTS);
-        }
         return parsed.json();
     }
 
@@ -42,9 +38,7 @@ public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
                 publish,
                 withoutPlan,
                 byDefaultPlan,
-                loop.wallClockMs(),
-                loop.unsupportedReason(Feature.ROLLOUTS),
-                loop.unsupportedReason(Feature.KEY_SCHEDULES));
+                loop.wallClockMs());
     }
 
     @Override

@@ -20,7 +20,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.rollout.RolloutPlan;
 import io.latchkey.server.rollout.RolloutReplacement;
 import io.latchkey.server.rollout.RolloutRetry;
@@ -117,22 +116,12 @@ public record RolloutRoutes(HttpLoopContext loop) {
                 loop.config().limits().memoryBytes());
     }
 
-    /** @throws ProblemException if the plan is invalid, or the cluster does not support rollouts */
+    /** @throws ProblemException if the plan is invalid */
     static RolloutPlan requestedPlan(HttpLoopContext loop, String namespace, JsonObject body) {
         RolloutPlan plan = RolloutPlanParser.parse(body, NamespaceSettings.rolloutPolicy(loop.latest(), namespace));
         String timeError = plan.timeError(loop.wallClockMs());
         if (timeError != null) {
             throw ProblemException.badRequest(timeError);
-        }
-        loop.require(Feature.ROLLOUTS);
-        if (!plan.exclude().isEmpty()) {
-            loop.require(Feature.APPLICATION_RULES);
-        }
-        if (plan.allowUnverified()) {
-            loop.require(Feature.UNVERIFIED_ROLLOUTS);
-        }
-        if (plan.hasGate()) {
-            loop.require(Feature.ROLLOUT_POLICIES);
         }
         return plan;
     }
@@ -144,7 +133,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
         List<KeyWrite> edits = ReleaseBody.edits(namespace, body);
         RolloutPlan plan = requestedPlan(loop, namespace, body);
         ConfigWrite start = new RolloutWrite.Create(
-                namespace, edits, plan, loop.wallClockMs(), loop.unsupportedReason(Feature.KEY_SCHEDULES));
+                namespace, edits, plan, loop.wallClockMs());
         int replaced = body.containsKey(REPLACES) ? BodyFields.number(body, REPLACES, 1, Integer.MAX_VALUE, 0) : 0;
         ConfigWrite write = ReleaseBody.fenced(replaced == 0 ? start : new RolloutReplacement(start, replaced), body);
         if (!BodyFields.isTrue(body, ReleaseBody.DRY_RUN)) {
@@ -171,9 +160,6 @@ public record RolloutRoutes(HttpLoopContext loop) {
         JsonObject body = request.json(Set.of("keys", "verify"));
         List<String> keys = body.containsKey("keys") ? BodyFields.texts(body, "keys") : null;
         int verified = body.containsKey("verify") ? BodyFields.number(body, "verify", 1, Integer.MAX_VALUE, 0) : 0;
-        if (verified == 0) {
-            loop.require(Feature.KEY_CLAIMS);
-        }
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,
@@ -186,7 +172,6 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private void retry(ApiRequest request) {
         int number = request.number("number", "the rollout number");
         JsonObject body = request.json(OF_RETRY);
-        loop.require(Feature.ROLLOUTS);
         create(
                 request,
                 body,
@@ -194,8 +179,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
                         request.namespace(),
                         number,
                         BodyFields.isTrue(body, OVERWRITE),
-                        loop.wallClockMs(),
-                        loop.unsupportedReason(Feature.KEY_SCHEDULES)));
+                        loop.wallClockMs()));
     }
 
     private void create(ApiRequest request, JsonObject body, ConfigWrite write) {
@@ -210,16 +194,12 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private void control(ApiRequest request, UserAction action) {
         int number = request.number("number", "the rollout number");
         JsonObject body = request.json(action == UserAction.PROMOTE ? OF_PROMOTE : OF_CONTROL);
-        if (action == UserAction.REPEAT) {
-            loop.require(Feature.ROLLOUT_POLICIES);
-        }
         ConfigWrite write = new RolloutWrite.Control(
                 request.namespace(),
                 number,
                 action,
                 BodyFields.expectedVersion(body),
-                loop.wallClockMs(),
-                !loop.hasOlderMember(Feature.UNVERIFIED_ROLLOUTS));
+                loop.wallClockMs());
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,

@@ -8,7 +8,6 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.lock.LockMonitor;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.account.AccessChange;
@@ -24,7 +23,6 @@ import io.vertx.core.Future;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The context of the operations on one event loop.
@@ -51,30 +49,6 @@ public record HttpLoopContext(
 
     public ClusterView cluster() {
         return dependencies.cluster();
-    }
-
-    /** @throws ProblemException unless every member supports the feature */
-    public void require(Feature feature) {
-        String reason = unsupportedReason(feature);
-        if (reason != null) {
-            throw ProblemException.conflict(reason).withReason("feature-level");
-        }
-    }
-
-    /** Returns why the feature is not available, or null if every member supports it. */
-    public @Nullable String unsupportedReason(Feature feature) {
-        return cluster()
-                .status()
-                .features()
-                .unsupportedReason(feature, cluster().membership().of(latest()));
-    }
-
-    /** Returns whether a member has reported a lower level than the feature's. Ignores members that have never reported. */
-    public boolean hasOlderMember(Feature feature) {
-        return cluster()
-                .status()
-                .features()
-                .hasOlderMember(feature, cluster().membership().of(latest()));
     }
 
     /** Returns the pipeline for configuration changes. */

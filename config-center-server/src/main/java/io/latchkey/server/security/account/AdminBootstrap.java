@@ -34,7 +34,6 @@ public final class AdminBootstrap {
     private final LocalTreeView view;
     private final Account account;
     private final Function<String, Future<String>> hashing;
-    private final Function<DataTree, @Nullable String> unsupportedReason;
     private @Nullable Future<String> hash;
 
     /** The administrator to create. */
@@ -49,19 +48,16 @@ public final class AdminBootstrap {
     /**
      * @param view a dedicated view, which is detached at the end
      * @param hashing returns the hash to store for a password
-     * @param unsupportedReason returns why the cluster of a tree cannot store users yet, or null if it can
      */
     public AdminBootstrap(
             Vertx vertx,
             LocalTreeView view,
             Account account,
-            Function<String, Future<String>> hashing,
-            Function<DataTree, @Nullable String> unsupportedReason) {
+            Function<String, Future<String>> hashing) {
         this.vertx = vertx;
         this.view = view;
         this.account = account;
         this.hashing = hashing;
-        this.unsupportedReason = unsupportedReason;
     }
 
     /**
@@ -84,10 +80,8 @@ public final class AdminBootstrap {
         } else if (!AccessStore.read(view.tree()).isOpen()) {
             result.tryComplete();
             return;
-        }
-        String obstacle = view.state().serving() ? unsupportedReason.apply(view.tree()) : "this server has no leader";
-        if (obstacle != null) {
-            retry(obstacle);
+        } else if (!view.state().serving()) {
+ retry("this server has no leader");
             return;
         }
         if (hash == null) {

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +46,6 @@ public final class SessionReaper implements LoopObserver {
 
     private final Vertx vertx;
     private final LocalTreeView view;
-    private final Predicate<DataTree> supported;
     private final AccessStore access = new AccessStore();
     /** The sessions to examine in the next sweep. */
     private final Set<Long> candidates = new HashSet<>();
@@ -63,19 +61,14 @@ public final class SessionReaper implements LoopObserver {
     /** @param version the binding's version, which each confirmation changes */
     private record Unconfirmed(int version, long deadlineNanos) {}
 
-    private SessionReaper(Vertx vertx, LocalTreeView view, Predicate<DataTree> supported) {
+    private SessionReaper(Vertx vertx, LocalTreeView view) {
         this.vertx = vertx;
         this.view = view;
-        this.supported = supported;
     }
 
-    /**
-     * Sweeps periodically until Vert.x closes. Call on the view's event loop.
-     *
-     * @param supported whether every member supports session bindings
-     */
-    public static void start(Vertx vertx, LocalTreeView view, Predicate<DataTree> supported) {
-        SessionReaper reaper = new SessionReaper(vertx, view, supported);
+    /** Sweeps periodically until Vert.x closes. Call on the view's event loop. */
+    public static void start(Vertx vertx, LocalTreeView view) {
+        SessionReaper reaper = new SessionReaper(vertx, view);
         view.addObserver(reaper);
         vertx.setPeriodic(SWEEP_INTERVAL_MS, timer -> reaper.sweep());
     }
@@ -112,7 +105,7 @@ public final class SessionReaper implements LoopObserver {
         view.catchUp();
         DataTree tree = view.tree();
         AccessPolicy policy = access.of(tree);
-        if (!view.state().serving() || !view.state().leading() || policy.isOpen() || !supported.test(tree)) {
+        if (!view.state().serving() || !view.state().leading() || policy.isOpen() ) {
             reset();
             return;
         }

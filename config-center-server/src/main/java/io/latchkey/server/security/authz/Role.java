@@ -38,11 +38,6 @@ public record Role(String name, List<Permission> rules) {
         return BUILT_IN.containsKey(name);
     }
 
-    /** Returns whether the name denotes a {@code scope:} or {@code reader:} role, which older servers ignore. */
-    public static boolean isScopeOrReader(String name) {
-        return name.startsWith(SCOPE) || name.startsWith(READER);
-    }
-
     /** Returns the built-in role for one scope or namespace, or null if the name denotes none. */
     static @Nullable Role parameterized(String name) {
         String argument = name.substring(name.indexOf(':') + 1);

@@ -2,8 +2,6 @@ package io.latchkey.server.zk.authn;
 
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authn.SaslUsers;
-import io.latchkey.zab.tree.DataTree;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,15 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param passwords checks passwords; null disables authentication
  * @param required whether requests are rejected until the client has authenticated
  * @param sasl the SASL accounts, in addition to regular users
- * @param bindsSessions whether every member of the cluster supports binding sessions to their credentials
  */
 public record ClientAuthPolicy(
-        @Nullable PasswordChecker passwords, boolean required, SaslUsers sasl, Predicate<DataTree> bindsSessions) {
+        @Nullable PasswordChecker passwords, boolean required, SaslUsers sasl) {
     /** Authentication is neither required nor possible. */
     public static final ClientAuthPolicy NONE = new ClientAuthPolicy(null, false);
 
     /** Allows SASL only for regular users. */
     public ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required) {
-        this(passwords, required, SaslUsers.NONE, tree -> true);
+        this(passwords, required, SaslUsers.NONE);
     }
 }

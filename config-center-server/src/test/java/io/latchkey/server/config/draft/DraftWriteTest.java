@@ -39,7 +39,7 @@ class DraftWriteTest {
                 0,
                 Draft.Membership.NONE,
                 DraftReview.NONE);
-        List<Request> ops = new DraftSave("app", List.of(new DraftSave.Item(draft, -1)), null, true)
+        List<Request> ops = new DraftSave("app", List.of(new DraftSave.Item(draft, -1)), null)
                 .plan(new ConfigTree(leader.tree()), Provenance.SERVER)
                 .requests();
         assertThat(leader.submit(new Submission(0, 0, Caller.SERVER, null, new Request.Multi(ops)))

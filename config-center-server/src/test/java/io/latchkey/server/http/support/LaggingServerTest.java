@@ -1,7 +1,6 @@
 package io.latchkey.server.http.support;
 
 import static io.latchkey.server.http.HttpTestServer.json;
-import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
@@ -51,20 +50,12 @@ class LaggingServerTest {
         }
     }
 
-    /** A server of an earlier release would expose password hashes and accept writes from any client. */
     @Test
-    void user_creation_is_rejected_until_every_server_supports_users() {
+    void a_new_cluster_accepts_its_first_user_before_every_member_has_reported() {
         ClusterMembers both = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
         ClusterCapacity capacity = new ClusterCapacity(MemoryBudget.ofProcess());
         try (StandaloneHttpServer server = new StandaloneHttpServer(
                 StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving(), both, capacity)) {
-            JsonObject older = new JsonObject().put("role", "FOLLOWING").put("serving", true);
-            for (int i = 0; i < 2; i++) {
-                HttpResponse<String> early = createRoot(server);
-                assertProblem(early, 409, "conflict", "server 2");
-                server.receiveStatus(2, older); // the first attempt had no status from server 2
-            }
-            server.receiveStatus(2, older.copy().put("users", true));
             assertThat(createRoot(server).statusCode()).isEqualTo(200);
         }
     }

@@ -35,7 +35,7 @@ class AdminBootstrapFailureTest {
         LocalTreeView view = LocalTreeView.attach(loop, engine);
         AdminBootstrap.Account account = new AdminBootstrap.Account("admin", "correct horse");
         CompletableFuture<DataTree> result = new CompletableFuture<>();
-        loop.runOnContext(ignored -> new AdminBootstrap(vertx, view, account, hashing, tree -> null)
+        loop.runOnContext(ignored -> new AdminBootstrap(vertx, view, account, hashing)
                 .run()
                 .onComplete(done -> result.complete(view.tree()), result::completeExceptionally));
         return result;

@@ -40,7 +40,6 @@ class ExpiryOnThreeServersTest {
             servers.add(new HttpTestServer(nodes, id));
         }
         nodes.awaitAll();
-        nodes.awaitFeatureLevel();
     }
 
     @AfterEach

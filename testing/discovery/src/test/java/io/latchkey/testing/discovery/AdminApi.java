@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.latchkey.client.testing.Waiting;
 import io.latchkey.testing.e2e.Cluster;
 import java.io.IOException;
 import java.net.URI;
@@ -43,16 +42,6 @@ final class AdminApi {
             return new ObjectMapper().readTree(response.body());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(method + " " + path, e);
-        }
-    }
-
-    /** Waits until every server knows that all members support long paths and users. */
-    void awaitFeatureLevel() throws Exception {
-        for (int server : List.of(1, 2, 3)) {
-            Waiting.until("server " + server + " reaches its feature level", () -> {
-                JsonNode status = send(server, "GET", "/cluster", "");
-                return status.path("featureLevel").equals(status.path("supportedFeatureLevel"));
-            });
         }
     }
 

@@ -47,7 +47,6 @@ class ServiceDiscoveryIT {
         try (Cluster cluster = Cluster.startedWithHeap(dir, 3, "", HEAP_MIB);
                 Fleet fleet = new Fleet();
                 Applications applications = new Applications(cluster)) {
-            applications.admin.awaitFeatureLevel();
             applications.start(new Registry(cluster.servers(), null));
             fleet.register(cluster.servers());
             applications.expireProviders();
@@ -67,7 +66,6 @@ class ServiceDiscoveryIT {
     void dubbo_and_spring_cloud_discovery_survive_server_kills_with_authentication() throws Exception {
         try (Cluster cluster = Cluster.startedWithHeap(dir, 3, "signInRequired: true", HEAP_MIB);
                 Applications applications = new Applications(cluster)) {
-            applications.admin.awaitFeatureLevel();
             applications.start(new Registry(cluster.servers(), applications.admin.createUsers()));
             applications.expireProviders();
 

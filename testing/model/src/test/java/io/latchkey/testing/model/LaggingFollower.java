@@ -32,7 +32,7 @@ final class LaggingFollower implements AutoCloseable {
         NodeVerticle node = new NodeVerticle(config, new Environment(), onFatal);
         ModelServer.await(vertx.deployVerticle(node).toCompletionStage());
         http = new HttpConnection(node.httpPort());
-        ModelServer.awaitCondition("the follower serves", () -> node.isReady() && ModelServer.hasAllFeatures(http));
+        ModelServer.awaitCondition("the follower serves", node::isReady);
         transport.lag();
     }
 

@@ -15,7 +15,6 @@ import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.backup.BackupSource;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
-import io.latchkey.server.membership.Feature;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -159,13 +158,6 @@ final class ModelServer implements AutoCloseable {
         await(view.started().toCompletionStage());
         http = new HttpConnection(node.httpPort());
         follower = new LaggingFollower(memberConfig(2), clock, memory, fatal::add);
-        awaitCondition("the leader has the follower's status", () -> hasAllFeatures(http));
-    }
-
-    /** Returns whether a server has received the feature level of its peer. */
-    static boolean hasAllFeatures(HttpConnection server) {
-        Response status = server.send("GET", "/api/v1/cluster", "Authorization: Bearer " + ADMIN_KEY + "\r\n", "");
-        return status.isSuccess() && status.json().getInteger("featureLevel") == Feature.SUPPORTED_LEVEL;
     }
 
     /** Sends a request to the follower, and returns once reads on the leader reflect it. */

@@ -9,7 +9,6 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.settings.Settings;
-import io.latchkey.zab.core.Role;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,49 +21,35 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client publishes numbers continuously during a rolling upgrade, each as a separate key so that none can hide
- * another. A server of the earlier release leads until it is the last one.
+ * A client publishes numbers continuously during a rolling restart, each as a separate key so that none can hide
+ * another. The leader restarts last.
  */
 @Tag("e2e")
-class UpgradeUnderPublishingTest {
+class RestartUnderPublishingTest {
     private static final int NUMBERS_IN_BETWEEN = 20;
 
     @TempDir
     Path dir;
-
-    private final Map<Integer, ServerWithoutUsers> earlier = new HashMap<>();
     private final Map<Integer, String> ports = new HashMap<>();
     private final AtomicInteger published = new AtomicInteger();
     private volatile boolean ended;
 
-    @AfterEach
-    void stop() throws Exception {
-        for (ServerWithoutUsers server : earlier.values()) {
-            server.close();
-        }
-    }
-
     @Test
-    void subscriber_receives_every_change_in_order_during_a_rolling_upgrade() throws Exception {
+    void subscriber_receives_every_change_in_order_during_a_rolling_restart() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             for (int id : List.of(1, 2, 3)) {
                 ports.put(id, Integer.toString(Ports.free()));
-                earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
-            }
-            Waiting.until(
-                    "the servers are serving",
-                    () -> earlier.values().stream()
-                            .allMatch(server -> server.status().state().serving()));
-            List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
-            order.sort(
-                    Comparator.comparing(id -> earlier.get(id).status().state().role() == Role.LEADING));
-            upgrade(nodes, order.get(0));
+                start(nodes, id);
+}
+nodes.awaitAll();
+int leader = nodes.awaitLeader();
+List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
+order.sort(Comparator.comparing(id -> id == leader));
             String servers =
                     ports.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
             try (ConfigClient client = ConfigClient.connect(servers);
@@ -74,9 +59,11 @@ class UpgradeUnderPublishingTest {
                 view.onChange(change -> seen.add(Integer.valueOf(change.key())));
                 CompletableFuture<Void> publishing =
                         CompletableFuture.runAsync(() -> publish(client), task -> new Thread(task).start());
-                for (int id : order.subList(1, 3)) {
+                for (int id : order) {
                     awaitMoreNumbers();
-                    upgrade(nodes, id);
+                    nodes.stop(id);
+start(nodes, id);
+nodes.awaitAll();
                 }
                 awaitMoreNumbers();
                 ended = true;
@@ -106,12 +93,9 @@ class UpgradeUnderPublishingTest {
         }
     }
 
-    private void upgrade(EmbeddedNodes nodes, int id) throws Exception {
-        earlier.remove(id).close();
-        nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
-        EmbeddedNodes.until(
-                "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
-    }
+    private void start(EmbeddedNodes nodes, int id) throws Exception {
+nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
+}
 
     private void awaitMoreNumbers() throws Exception {
         int before = published.get();
