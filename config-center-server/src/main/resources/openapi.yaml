@@ -4450,7 +4450,7 @@ components:
                 required: [instance, application, selected, observable, state]
                 properties:
                   instance: {type: string}
-                  identity: {type: string, description: "The user or token that the instance authenticated as. Empty if it is unauthenticated, or its server runs an earlier release"}
+                  identity: {type: string, description: "The user or token that the instance authenticated as. Empty if it is unauthenticated"}
                   application: {type: string}
                   selected: {type: boolean}
                   observable: {type: boolean}
@@ -4614,7 +4614,7 @@ components:
         anonymous: {type: integer, description: "Subscribers of the namespace that cannot acknowledge: ZooKeeper connections with watches, event streams and `changes` polls"}
         restart: {type: integer, description: Instances that apply the value after a restart}
         overridden: {type: integer, description: "Instances in which another property source, such as the command line, takes precedence"}
-        unconfirmed: {type: integer, description: "Clients that have bound the value but may still use something built from the previous one. Absent on older servers"}
+        unconfirmed: {type: integer, description: "Clients that have bound the value but may still use something built from the previous one"}
         gray: {type: integer, description: Instances that have a different value from a gray release}
         latencyMicros:
           type: object
@@ -4657,7 +4657,7 @@ components:
       properties:
         application: {type: string}
         instance: {type: string}
-        identity: {type: string, description: "The user or token that the instance authenticated as. Empty if it is unauthenticated, or its server runs an earlier release"}
+        identity: {type: string, description: "The user or token that the instance authenticated as. Empty if it is unauthenticated"}
         address: {type: string}
         server: {type: integer, description: ID of the server to which the instance is or was connected}
         labels:

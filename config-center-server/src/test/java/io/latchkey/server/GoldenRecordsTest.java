@@ -88,7 +88,6 @@ class GoldenRecordsTest {
         assertThat(records()).containsEntry("/latchkey/rollouts/shop", "{\"6234bbb\":" + claim + "}");
     }
 
-    /** Earlier releases ignore the added fields, and so accept only the new secret. */
     private void assertTokenRotates() throws Exception {
         String path = "access/tokens/"
                 + rows(ann.get("access/tokens"), "tokens", "id").get(0);

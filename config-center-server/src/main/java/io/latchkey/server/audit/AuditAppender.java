@@ -116,7 +116,7 @@ final class AuditAppender {
                 return; // Just added; a later record evicts it.
             }
             String record = AuditTrail.BELOW + new String(number, StandardCharsets.US_ASCII);
-            if (tree.node(record) != null) { // A leader on an earlier release deletes all old records.
+            if (tree.node(record) != null) { // An earlier release may have deleted it.
                 txns.add(new Txn.Delete(record));
             }
             txns.add(new Txn.Delete(path + "/" + place));

@@ -9,7 +9,6 @@ import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -120,17 +119,6 @@ public final class AuditEventRecorder {
         long paid = paidUntilNanos.get();
         long from = paid - now > 0 ? paid : now;
         return from - now <= (BURST_SIZE - 1) * PAUSE_NANOS && paidUntilNanos.compareAndSet(paid, from + PAUSE_NANOS);
-    }
-
-    /**
-     * Records a membership change if the leader runs an earlier release. A newer leader includes the record in the
-     * change's transaction. Call on the view's event loop.
-     */
-    public static void recordMembershipChange(LocalTreeView view, Caller by, DataTree changed) {
-        if (by.ids().isEmpty() || AuditTrail.end(changed).zxid() == changed.zxid()) {
-            return;
-        }
-        add(view, RequestAttribution.of(by), "change", "members", "done");
     }
 
     /**

@@ -224,7 +224,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
     public JsonObject json() {
         JsonObject json = storedFields.copy();
         if (!json.containsKey(DETAIL)) {
-            json.put(DETAIL, ""); // As in records from earlier releases.
+            json.put(DETAIL, ""); // Responses always have the field.
         }
         List<String> keys = keys();
         if (!keys.isEmpty() && target().endsWith("/")) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * those retained longer; see {@link AuditRetentionClass}. Thread-safe.
  */
 public final class AuditTrail {
-    /** The number of most recent records retained regardless of class. Earlier releases retain only these. */
+    /** The number of most recent records retained regardless of class.  */
     public static final int NEWEST_RETAINED = 10_000;
 
     static final String PATH = AccessStore.ROOT + "/audit";

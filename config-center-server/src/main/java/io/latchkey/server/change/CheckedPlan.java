@@ -83,7 +83,7 @@ record CheckedPlan(
                         && missing == null
                         && missingRollout == null
                         && effects.effects().stream().anyMatch(ReviewCheck::isReviewed));
-        // A leader on an earlier release does not read the override from the stored record.
+        // An override that is stored with the values also makes their publication urgent.
         boolean overridden = overrides
                 || effects.effects().stream()
                         .map(Effect::source)

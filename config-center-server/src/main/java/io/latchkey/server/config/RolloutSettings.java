@@ -23,7 +23,7 @@ public record RolloutSettings(@Nullable JsonObject plan, boolean required, boole
         return required || plan != null;
     }
 
-    /** Omits unset fields, because clients send the settings back and earlier servers reject unknown fields. */
+    /** Omits unset fields. */
     JsonObject addTo(JsonObject json) {
         if (plan != null) {
             json.put(PLAN, plan.copy());

@@ -36,20 +36,14 @@ public final class ClusterCapacity {
         return budget;
     }
 
-    /** Records the limit that a server reports for itself; 0 if its release does not report one. */
+    /** Records the limit that a server reports for itself. */
     public void recordLimit(int server, long bytes) {
-        if (bytes > 0) {
-            others.put(server, bytes);
-        }
+        others.put(server, bytes);
     }
 
     /** Records limits from a secondary source. They apply only to servers whose limit is not known yet. */
     public void recordFallbackLimits(Map<Integer, Long> limits) {
-        limits.forEach((server, bytes) -> {
-            if (bytes > 0) {
-                others.putIfAbsent(server, bytes);
-            }
-        });
+        limits.forEach(others::putIfAbsent);
     }
 
     /** The last known limits of the other servers. */

@@ -91,9 +91,7 @@ public final class ClusterStatus implements PeerStatus {
                 reported.remove(this.status.get().state().serverId());
                 capacity.recordFallbackLimits(reported);
             }
-            if (decoded.clockMs() != 0) {
-                clockSkew.compare(peer, decoded.clockMs() - WallClock.nowMs());
-            }
+            clockSkew.compare(peer, decoded.clockMs() - WallClock.nowMs());
         }
     }
 
@@ -108,7 +106,7 @@ public final class ClusterStatus implements PeerStatus {
      * Returns the lagging servers by ID, as reported by the leader.
      *
      * @param own this server's status
-     * @return null if there is no leader, or its release does not report lag
+     * @return null if there is no leader, or it has not reported yet
      */
     public @Nullable Map<Integer, ReplicationLag> lags(EngineStatus own) {
         if (own.state().leading()) {

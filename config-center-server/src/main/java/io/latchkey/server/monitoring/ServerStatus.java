@@ -6,7 +6,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param lastZxid the last zxid in its history
  * @param featureLevel the highest feature level that its release supports
  * @param readOnly whether its disk is nearly full
- * @param clockMs its wall clock in epoch milliseconds, or 0 from earlier releases
+ * @param clockMs its wall clock in epoch milliseconds
  * @param diskHangs whether a journal write is stalled
- * @param behind the lagging servers if it is the leader; null from followers and earlier releases
- * @param dataBytesMax the data limit of its heap, or 0 from earlier releases
- * @param memberLimits the {@code dataBytesMax} of other servers as last known to it; empty from earlier releases
- * @param signInRequired whether its client port rejects unauthenticated clients; false from earlier releases
+ * @param behind the lagging servers if it is the leader; null from followers
+ * @param dataBytesMax the data limit of its heap
+ * @param memberLimits the {@code dataBytesMax} of other servers as last known to it
+ * @param signInRequired whether its client port rejects unauthenticated clients
  */
 public record ServerStatus(
         Role role,
@@ -100,7 +99,7 @@ public record ServerStatus(
             if (json.getValue(id) instanceof JsonObject lag) {
                 lags.put(
                         Integer.valueOf(id),
-                        new ReplicationLag(lag.getLong("ms", 0L), lag.getLong("transactions", 0L)));
+                        new ReplicationLag(required(lag.getLong("ms")), required(lag.getLong("transactions"))));
             }
         }
         return lags;
@@ -108,41 +107,37 @@ public record ServerStatus(
 
     private static Map<Integer, Long> memberLimits(JsonObject json) {
         Map<Integer, Long> limits = new TreeMap<>();
-        json.fieldNames().forEach(id -> limits.put(Integer.valueOf(id), json.getLong(id, 0L)));
+        json.fieldNames().forEach(id -> limits.put(Integer.valueOf(id), required(json.getLong(id))));
         return limits;
     }
 
-    /** A getter's default applies only to an absent field, not to a null one. */
-    private static JsonObject withoutNulls(JsonObject json) {
-        json.getMap().values().removeIf(Objects::isNull);
-        for (String name : json.fieldNames()) {
-            if (json.getValue(name) instanceof JsonObject nested) {
-                withoutNulls(nested);
-            }
-        }
-        return json;
-    }
+    private static <T> T required(@Nullable T field) {
+if (field == null) {
+throw new DecodeException("a field of the status is missing");
+}
+return field;
+}
 
-    /** Returns null if the bytes are not a status. */
+/** Returns null if the bytes are not a status. */
     public static @Nullable ServerStatus decode(byte[] bytes) {
         try {
-            JsonObject json = withoutNulls(new JsonObject(Buffer.buffer(bytes)));
+            JsonObject json = new JsonObject(Buffer.buffer(bytes));
             return new ServerStatus(
-                    Role.valueOf(json.getString("role", "")),
-                    json.getBoolean("serving", false),
-                    json.getLong("epoch", 0L),
-                    json.getLong("lastZxid", 0L),
-                    json.getLong("committedZxid", 0L),
-                    json.getInteger("featureLevel", 0),
-                    json.getBoolean("readOnly", false),
-                    json.getLong("clockMs", 0L),
-                    json.getBoolean("diskHangs", false),
+                    Role.valueOf(required(json.getString("role"))),
+                    required(json.getBoolean("serving")),
+                    required(json.getLong("epoch")),
+                    required(json.getLong("lastZxid")),
+                    required(json.getLong("committedZxid")),
+                    required(json.getInteger("featureLevel")),
+                    required(json.getBoolean("readOnly")),
+                    required(json.getLong("clockMs")),
+                    required(json.getBoolean("diskHangs")),
                     lags(json.getJsonObject("behind")),
-                    json.getLong("dataBytesMax", 0L),
-                    memberLimits(json.getJsonObject("memberLimits", new JsonObject())),
-                    json.getBoolean("signInRequired", false));
+                    required(json.getLong("dataBytesMax")),
+                    memberLimits(required(json.getJsonObject("memberLimits"))),
+                    required(json.getBoolean("signInRequired")));
         } catch (DecodeException | ClassCastException | IllegalArgumentException e) {
-            return null; // From another release, or corrupt. Nothing depends on it.
+            return null; // Corrupt. Nothing depends on it.
         }
     }
 }

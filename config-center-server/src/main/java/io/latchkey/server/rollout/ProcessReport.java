@@ -167,7 +167,7 @@ public record ProcessReport(
         for (RejectedValue each : selected ? ack.refused() : List.<RejectedValue>of()) {
             DeliveryRemark remark = DeliveryRemark.of(each.version(), each.reason());
             int version = remark == null ? each.version() : DeliveryRemark.mask(each.version());
-            // Earlier clients report a deletion without a version.
+            // A client may report a deletion without a version.
             boolean applies = keys.contains(each.key())
                     && (version == gray.version() || (current && version == RejectedValue.GONE));
             Status reported = statusOf(each, remark);

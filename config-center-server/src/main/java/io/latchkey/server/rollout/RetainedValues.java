@@ -13,8 +13,7 @@ import java.util.Objects;
 
 /**
  * The values that a namespace's latest failed rollout and its latest cancelled schedules keep for a retry.
- * They are part of the record, so retaining them
- * creates no znode that a full server could reject, and earlier releases ignore them.
+ * They are part of the record, so retaining them creates no znode that a full server could reject.
  */
 record RetainedValues(RolloutStore store) {
     /** A record that the leader rejected as too large would prevent the rollback. */

@@ -149,14 +149,12 @@ public record RolloutStore(DataTree tree, String namespace) {
                 new JsonArray(spec.keys().stream().map(RolloutStore::json).toList());
         JsonObject json = new JsonObject()
                 .put("v", FORMAT)
-                .put("state", EnumNames.of(rollout.state())) // For earlier releases, like "step".
-                .put("step", rollout.step())
+                .put("state", EnumNames.of(rollout.state())) // Selects the field of the retained values.
                 .put("keys", keys)
                 .put("plan", spec.plan().json())
                 .put("gray", rollout.gray())
                 .put("release", rollout.release())
                 .put("exposed", new JsonArray(canaries.exposed()))
-                .put("crashed", new JsonArray()) // Earlier releases require the field.
                 .put("suspects", new JsonArray(canaries.suspects()))
                 .put("waived", new JsonArray(canaries.waived()))
                 .put("eventCount", rollout.eventCount())
@@ -179,7 +177,6 @@ public record RolloutStore(DataTree tree, String namespace) {
         return spec.provenance().addTo(json).toBuffer().getBytes();
     }
 
-    /** Hides the values of a schedule from earlier releases, whose retry would start it without its time or any step. */
     private static String retainedField(JsonObject record) {
         return EnumNames.of(RolloutState.CANCELLED).equals(record.getString("state")) ? "cancelledValues" : "retained";
     }

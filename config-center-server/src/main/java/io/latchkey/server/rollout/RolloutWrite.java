@@ -21,7 +21,6 @@ import io.latchkey.server.delivery.GrayWrite;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -134,9 +133,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             List<RolloutSpec.Key> keys = items.stream()
                     .map(item -> new RolloutSpec.Key(item.key().key(), item.value() == null, item.base(), 0))
                     .toList();
-            // Earlier releases require an author in the record.
-            Note note = new Note(by.author(), by.comment());
-            return new RolloutSpec(keys, schedule, new Provenance(note, by.actor(), by.approval(), by.check()));
+            return new RolloutSpec(keys, schedule, by);
         }
 
         /** Omits the deletions of keys that an earlier schedule will create. */

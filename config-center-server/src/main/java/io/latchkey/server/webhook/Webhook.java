@@ -28,9 +28,9 @@ public record Webhook(
         List<String> namespaces,
         WebhookFormat format,
         WebhookCredentials credentials) {
-    private static final int PLAIN_VERSION = 1;
+    /** Definitions of earlier releases, which have neither a format nor credentials. */
+private static final int PLAIN_VERSION = 1;
 
-    /** Older servers skip a definition of this version, instead of sending the wrong request. */
     private static final int FORMATS_VERSION = 2;
 
     private static final int ID_BYTES = 8;
@@ -117,20 +117,9 @@ public record Webhook(
     }
 
     byte[] encode() {
-        boolean plain = format == WebhookFormat.STANDARD && credentials.equals(WebhookCredentials.NONE);
-        JsonObject json = new JsonObject()
-                .put("v", plain ? PLAIN_VERSION : FORMATS_VERSION)
-                .put("id", id)
-                .put("url", url.text())
-                .put("secret", secret.text())
-                .put("events", new JsonArray(events))
-                .put("namespaces", new JsonArray(namespaces));
-        if (!plain) {
-            json.put("format", format.externalName())
-                    .put("authorization", credentials.authorization())
-                    .put("serviceSecret", credentials.serviceSecret());
-        }
-        return json.toBuffer().getBytes();
+        return new JsonObject().put("v", FORMATS_VERSION).put("id", id).put("url", url.text()).put("secret", secret.text())
+.put("events", new JsonArray(events)).put("namespaces", new JsonArray(namespaces)).put("format", format.externalName())
+.put("authorization", credentials.authorization()).put("serviceSecret", credentials.serviceSecret()).toBuffer().getBytes();
     }
 
     /** Returns null for a definition of a later version. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the webhooks in a tree and plans changes to them. They are stored under {@link ReservedPath#ACCESS}, which
- * every released server hides from all clients, so a downgrade does not expose secrets or queued events. Thread-safe.
+ * the server hides from all clients, because they contain secrets. Thread-safe.
  */
 public record WebhookStore(DataTree tree) {
     public static final int WEBHOOKS_MAX = 20;

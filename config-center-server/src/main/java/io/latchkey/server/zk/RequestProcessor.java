@@ -3,7 +3,6 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.Xid;
-import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
@@ -328,7 +327,6 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             long zxid =
                     loop.view().tree().zxid(); // Events for other clients' changes may have been sent since the commit.
             replies.respond(zxid, out -> out.data(xid, zxid, text, r.stat()));
-            AuditEventRecorder.recordMembershipChange(loop.view(), caller(), committed.tree());
         } else if (request instanceof ClientRequest.Acquire r && !(result instanceof Result.Failed)) {
             local.locks().respond(xid, r, committed);
         } else if (request instanceof ClientRequest.TakePermits r && !(result instanceof Result.Failed)) {

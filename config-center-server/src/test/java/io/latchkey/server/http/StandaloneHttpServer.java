@@ -1,5 +1,9 @@
 package io.latchkey.server.http;
 
+import io.vertx.core.buffer.Buffer;
+import io.latchkey.server.common.WallClock;
+import io.latchkey.zab.core.Role;
+import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.change.WriteSimulator;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.ActiveAlerts;
@@ -103,8 +107,10 @@ public final class StandaloneHttpServer extends HttpTestClient {
         throw new AssertionError("this server has no client port");
     }
 
-    /** Delivers the status of another member. */
-    public void receiveStatus(int member, JsonObject status) {
+    /** Delivers the status of another member, which is that of an idle follower except for these fields. */
+    public void receiveStatus(int member, JsonObject fields) {
+byte[] idle = new ServerStatus(Role.FOLLOWING, false, 0, 0, 0, FeatureLevels.SUPPORTED, false, WallClock.nowMs(), false, null, Long.MAX_VALUE, Map.of(), false).encode();
+JsonObject status = new JsonObject(Buffer.buffer(idle)).mergeIn(fields);
         dependencies.cluster().status().onStatus(member, status.toBuffer().getBytes());
     }
 

@@ -47,7 +47,6 @@ class ClusterCapacityTest {
         cluster.onStatus(2, status(own + 1));
         assertThat(capacity.bytesMax(MEMBERS)).isEqualTo(own);
         cluster.onStatus(3, status(own / 2));
-        cluster.onStatus(4, status(0)); // a server of an earlier release
         cluster.onStatus(5, status(1)); // not a member
         assertThat(capacity.bytesMax(MEMBERS)).isEqualTo(own / 2);
         cluster.onLinkDown(3);

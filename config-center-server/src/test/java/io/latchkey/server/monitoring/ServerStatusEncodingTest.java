@@ -1,5 +1,7 @@
 package io.latchkey.server.monitoring;
 
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.buffer.Buffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.peer.PeerStatus;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerStatusEncodingTest {
+private static final ServerStatus LEADER = new ServerStatus(Role.LEADING, true, 1, 0, 0, 6, false, 1, false, Map.of(), 1, Map.of(), false);
+
     @Test
     void status_round_trips_within_the_size_limit() {
         ServerStatus status = new ServerStatus(
@@ -70,9 +74,8 @@ class ServerStatusEncodingTest {
 
     @Test
     void unknown_fields_from_a_newer_release_are_ignored() {
-        String text = "{\"role\":\"LEADING\",\"serving\":true,\"epoch\":1,\"weather\":\"fine\"}";
-        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of(), false));
+        JsonObject newer = new JsonObject(Buffer.buffer(LEADER.encode())).put("weather", "fine");
+assertThat(ServerStatus.decode(newer.toBuffer().getBytes())).isEqualTo(LEADER);
     }
 
     @ParameterizedTest
@@ -81,13 +84,12 @@ class ServerStatusEncodingTest {
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isNull();
     }
 
-    @Test
-    void null_fields_count_as_absent() {
-        String text = """
-                {"role": "LEADING", "serving": null, "behind": {"1": {"ms": null}}, "memberLimits": {"2": null}}""";
-        Map<Integer, ReplicationLag> lags = Map.of(1, ReplicationLag.NONE);
-        ServerStatus expected =
-                new ServerStatus(Role.LEADING, false, 0, 0, 0, 0, false, 0, false, lags, 0, Map.of(), false);
-        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);
-    }
+    @ParameterizedTest
+@ValueSource(strings = {"serving", "featureLevel", "clockMs", "dataBytesMax", "memberLimits"})
+void status_without_a_value_for_a_field_decodes_to_null(String field) {
+JsonObject json = new JsonObject(Buffer.buffer(LEADER.encode())).putNull(field);
+assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
+json.remove(field);
+assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
+}
 }

@@ -168,16 +168,6 @@ class WebhookQueueTest {
     }
 
     @Test
-    void definition_uses_version_2_only_with_a_chat_format_or_credentials() {
-        Webhook chat = webhook("chat", WebhookFormat.SLACK, WebhookCredentials.NONE);
-        Webhook authorized = webhook("api", WebhookFormat.STANDARD, new WebhookCredentials("Bearer a", null));
-        
-assertThat(List.of(webhook, chat, authorized))
-                .extracting(each -> new JsonObject(Buffer.buffer(each.encode())).getInteger("v"))
-                .containsExactly(1, 2, 2);
-    }
-
-    @Test
     void large_release_produces_one_event_of_bounded_size() {
         List<Request> keys = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {

@@ -32,11 +32,11 @@ public record DraftStore(DataTree tree, String namespace) {
     public static final String ROOT = ReservedPath.DRAFTS;
 
     private static final String APPROVAL = "/approval";
-    /** The only approval field that earlier releases read. They require a single approval. */
+    /** The single approver in a record of an earlier release, which lacks {@link #ALL}. */
     private static final String LAST = "by";
 
     private static final String ALL = "all";
-    /** Earlier releases derive the version from the znode, and so reuse it when a draft is replaced. */
+    /** Absent from the records of earlier releases, whose version is that of the znode. */
     private static final String VERSION = "version";
 
     private static final String DECLINED_BY = "declinedBy";
@@ -243,13 +243,10 @@ public record DraftStore(DataTree tree, String namespace) {
         return JsonHeaderCodec.encode(head, value);
     }
 
-    /** @param isEnough whether no further approval is required */
-    static byte[] encodeReview(Draft draft, DraftReview review, boolean isEnough) {
-        List<String> all = review.approvers();
+    static byte[] encodeReview(Draft draft, DraftReview review) {
         JsonObject json = new JsonObject()
                 .put("v", FORMAT)
-                .put(LAST, isEnough ? all.get(all.size() - 1) : "")
-                .put(ALL, new JsonArray(all))
+                .put(ALL, new JsonArray(review.approvers()))
                 .put("draft", Long.toString(draft.id()))
                 .put(REVISION, review.revision());
         if (!review.partial().isEmpty()) {

@@ -83,8 +83,8 @@ final class DraftTransaction {
         return data.length;
     }
 
-    void putReview(Draft draft, DraftReview review, boolean isEnough) {
-        write(DraftStore.approvalPath(draft.key()), draft.key(), DraftStore.encodeReview(draft, review, isEnough));
+    void putReview(Draft draft, DraftReview review) {
+        write(DraftStore.approvalPath(draft.key()), draft.key(), DraftStore.encodeReview(draft, review));
     }
 
     private void write(String path, ConfigKey key, byte[] data) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Drafts that are reviewed and published as a unit. Each draft stores the ID, so a request exists as long as any of its drafts does.
  *
  * @param drafts at least one, sorted by key
- * @param revision changes whenever a draft is added, rewritten or removed, even by a server of an earlier release
+ * @param revision changes whenever a draft is added, rewritten or removed
  */
 public record ReviewRequest(String id, List<Draft> drafts, String revision) {
     static final int KEYS_IN_MESSAGE_MAX = 20;

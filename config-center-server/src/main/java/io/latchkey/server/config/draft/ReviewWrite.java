@@ -53,7 +53,7 @@ public record ReviewWrite(
                 requireOtherPerson(request, approvals, "decline");
                 DraftReview declined = new DraftReview(
                         List.of(), List.of(), new DraftReview.Declined(person, objection), request.revision(), 0);
-                request.drafts().forEach(draft -> transaction.putReview(draft, declined, false));
+                request.drafts().forEach(draft -> transaction.putReview(draft, declined));
             }
         }
         return new WritePlan(transaction.requests());
@@ -93,7 +93,7 @@ public record ReviewWrite(
                                 was.declined(),
                                 request.revision(),
                                 0);
-                transaction.putReview(draft, now, now.approvers().size() >= required);
+                transaction.putReview(draft, now);
             }
         }
     }

@@ -18,7 +18,7 @@ public record ReleaseMetadata(boolean isRollback, int restores, int latest, bool
 
     public static final ReleaseMetadata NONE = after(ANY);
 
-    /** Earlier releases ignore further parts. */
+    /** The number of required parts. */
     private static final int PARTS = 4;
 
     private static final String OVERRIDE = "override";

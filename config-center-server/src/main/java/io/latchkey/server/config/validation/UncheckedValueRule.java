@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects unvalidated values from ZooKeeper clients in namespaces that require validation. The leader cannot
  * validate them itself, because a 1 MB document can occupy a parser for seconds and this thread orders writes for
- * the whole cluster. Only clients of servers that lag or run an earlier release are rejected here.
+ * the whole cluster. Only clients of servers that lag are rejected here.
  */
 public final class UncheckedValueRule implements WriteRule {
     private final RateLimitedLogger log = new RateLimitedLogger(UncheckedValueRule.class);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * unpublished change writes nothing. Each job claims its keys before it reads them, and the claim's number is a fencing
  * token for its writes. A claim never blocks a write that does not specify one.
  *
- * <p>The claims are the data of the namespace's rollout folder, which earlier releases ignore: the latest number for the
+ * <p>The claims are the data of the namespace's rollout folder: the latest number for the
  * hash of each key, because readers of the folder may be denied the names. A collision only stops an older job.
  */
 public record KeyClaims(String namespace) {

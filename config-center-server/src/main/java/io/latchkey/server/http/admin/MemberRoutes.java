@@ -136,7 +136,6 @@ public record MemberRoutes(HttpLoopContext loop) {
                     if (committed.result() instanceof Result.Failed failed) {
                         throw rejection(failed, now, next);
                     }
-                    AuditEventRecorder.recordMembershipChange(loop.view(), by, committed.tree());
                     return loop.awaitCondition(() ->
                             loop.cluster().membership().isSettled(loop.view().tree()));
                 })

@@ -9,8 +9,6 @@ import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GrayValues;
 import io.latchkey.server.delivery.LastChange;
 import io.latchkey.server.delivery.SubscriberEntry;
-import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.zab.tree.DataTree;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +21,13 @@ record DeliveryQuery(
         Function<String, @Nullable KeyChange> wanted,
         GrayValues grayValues,
         long grayZxid,
-        List<GrayRelease> superseded,
-        Map<Integer, ServerStatus> servers)
+        List<GrayRelease> superseded)
         implements ExpectedValues {
     /**
      * @param last returns the last change that affects a client, or null if it subscribes to none of the keys
      * @param wanted returns a key's expected value, or null if the report does not cover it
      */
     static DeliveryQuery of(
-            HttpLoopContext loop,
             DataTree tree,
             String namespace,
             Function<ConfigSubscriber, @Nullable LastChange> last,
@@ -45,8 +41,7 @@ record DeliveryQuery(
                 releases.stream()
                         .filter(release -> release.rollout() != 0
                                 && GrayReleaseStore.rewrittenKey(new ConfigTree(tree), release) != null)
-                        .toList(),
-                loop.cluster().status().all());
+                        .toList());
     }
 
     @Override
@@ -65,14 +60,11 @@ record DeliveryQuery(
         return grayValues.of(subscriber);
     }
 
-    /** Earlier releases report only their clients' acknowledgments of published changes. */
     @Override
     public long grayZxid(SubscriberEntry known) {
         if (superseded.stream().anyMatch(release -> release.appliesTo(known.subscriber()))) {
             return Long.MAX_VALUE; // The leader is about to end the rollout, so the published value is pending.
         }
-        ServerStatus server = servers.get(known.server());
-        boolean reportsStatus = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
-        return reportsStatus && known.subscriber().isPush() ? grayZxid : 0;
+        return known.subscriber().isPush() ? grayZxid : 0;
     }
 }

@@ -151,7 +151,6 @@ public final class DeliveryRoutes {
     static DeliveryReport current(HttpLoopContext loop, ConfigTree config, String namespace) {
         ReleaseStore releases = ReleaseStore.of(config.tree(), namespace);
         DeliveryQuery requested = DeliveryQuery.of(
-                loop,
                 config.tree(),
                 namespace,
                 subscriber -> lastChange(releases, subscriber),
@@ -184,7 +183,6 @@ public final class DeliveryRoutes {
                         changed.get(0).revision().timeMs());
         long zxid = last.zxid();
         DeliveryQuery requested = DeliveryQuery.of(
-                loop,
                 config.tree(),
                 namespace,
                 subscriber -> byKey.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,

@@ -173,7 +173,6 @@ public record GrayRoutes(HttpLoopContext loop) {
         release.items().forEach(item -> items.put(item.key().key(), release.change(item)));
         LastChange last = new LastChange(release.zxid(), release.timeMs());
         DeliveryQuery requested = DeliveryQuery.of(
-                loop,
                 loop.view().tree(),
                 namespace,
                 subscriber -> items.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,

@@ -165,14 +165,14 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
                 settings,
                 review,
                 optionalBoolean(body, "reviewOverlays"),
-                rollouts(request.namespace(), body),
+                rollouts(body),
                 BodyFields.expectedVersion(body),
                 program ? "" : DraftRoutes.person(request.caller()));
         new ConfigWriteService(loop)
                 .applyAndRespond(request, body, write, done -> ApiResponse.ok(json(request, done.after())));
     }
 
-    private UnaryOperator<RolloutSettings> rollouts(String namespace, JsonObject body) {
+    private UnaryOperator<RolloutSettings> rollouts(JsonObject body) {
         Object given = body.getValue(RolloutSettings.PLAN);
         if (given != null && !(given instanceof JsonObject)) {
             throw ProblemException.badRequest(

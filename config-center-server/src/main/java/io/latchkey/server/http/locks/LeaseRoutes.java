@@ -40,7 +40,6 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private static final String LEASES = "/api/v1/leases";
     private static final String LEASE = LEASES + "/{lease}";
     private static final Set<String> FIELDS = Set.of("ttlMs");
-    /** A header, because earlier servers reject unknown parameters. */
     private static final String CANCEL_MIN_HOLD = "Latchkey-Cancel-Min-Hold";
 
     private static final int LOCKS_MAX = 1_000;

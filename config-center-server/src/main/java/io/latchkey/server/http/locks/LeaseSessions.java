@@ -131,13 +131,8 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
      * entry can follow the client's crash.
      */
     Future<Committed> submit(Session session, Request request) {
-        if (!isRevoked(session, loop.view().tree())) {
-            return submit(session, request, 0);
-        }
-        // An earlier leader would renew the session for a submission in its name.
-        return request instanceof Request.Delete
-                ? loop.view().submit(Submission.ofServer(request))
-                : Future.failedFuture(ProblemException.leaseGone());
+        return request instanceof Request.Delete || !isRevoked(session, loop.view().tree())
+? submit(session, request, 0) : Future.failedFuture(ProblemException.leaseGone());
     }
 
     private Future<Committed> submit(Session session, Request request, int moves) {

@@ -138,7 +138,7 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
                     });
         }
 
-        /** The leader records the minimum holds, but not deleted data, and an earlier release records neither. */
+        /** The leader records the minimum holds, but not deleted data. */
         private @Nullable Request auditRecord() {
             return AuditEventRecorder.lockCleanup(
                     loop.latest(),

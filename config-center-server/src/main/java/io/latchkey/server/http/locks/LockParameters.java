@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 record LockParameters(
         String name, Request.NewEntry queueEntry, boolean retried, int waitMs, long minHoldMs, boolean managed) {
-    /** A header, because earlier servers reject unknown fields. */
     static final String MANAGED_LEASE = "Latchkey-Managed-Lease";
 
     private static final int OWNER_BYTES_MAX = 200;

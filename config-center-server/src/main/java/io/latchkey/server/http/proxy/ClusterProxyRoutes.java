@@ -201,10 +201,10 @@ public final class ClusterProxyRoutes {
             }
             String token = requested.getHeader(TOKEN);
             Cookie session = requested.getCookie(cookie());
-            Cookie owner = requested.getCookie(userCookie()); // Earlier releases do not set it.
+            Cookie owner = requested.getCookie(userCookie()); 
             if (token != null) {
                 options.putHeader("Authorization", "Bearer " + token);
-            } else if (session != null && (owner == null || owner.getValue().equals(user))) {
+            } else if (session != null && owner != null && owner.getValue().equals(user)) {
                 options.putHeader("Cookie", HttpAuthenticator.COOKIE + "=" + session.getValue());
             }
             return options;

@@ -95,10 +95,7 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
         return !policy.isOpen() && kind() != Identity.IdentityType.ANYBODY && kind() != Identity.IdentityType.NOBODY;
     }
 
-    /**
-     * Returns the caller on whose behalf the server submits requests. Releases that predate users would not recognize
-     * it.
-     */
+    /** Returns the caller on whose behalf the server submits requests. */
     public Caller caller() {
         return policy.isOpen() ? Caller.SERVER : attribution().caller();
     }

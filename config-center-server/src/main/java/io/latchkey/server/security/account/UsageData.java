@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param days the day of last use, by token ID
  */
 public record UsageData(long sinceDay, Map<String, Long> days) {
-    /** A single znode holds all tokens, because earlier releases would audit each change to a child znode. */
+    /** A single znode holds all tokens. */
     static final String NAME = "uses";
 
     private static final String PATH = AccessStore.ROOT + "/" + NAME;

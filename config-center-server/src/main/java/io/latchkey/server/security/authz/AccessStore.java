@@ -47,10 +47,7 @@ public final class AccessStore {
     }
 
     private static final String RULES = "rules";
-    /**
-     * The field for election rules. Earlier releases could not parse these among the other rules. They ignore this
-     * field, and so deny what it allows.
-     */
+    /** The field for election rules. */
     private static final String CANDIDATES = "candidates";
 
     // Znodes are immutable and shared between versions of the tree. Caching by their identity therefore parses each
@@ -171,7 +168,7 @@ public final class AccessStore {
                 null);
     }
 
-    /** The second hash is stored in a separate field, because earlier releases expect a single hash in the first. */
+    /** The second hash is stored in a separate field. */
     private static @Nullable String saslSecret(JsonObject json) {
         String narrow = json.getString("saslNarrow");
         return narrow == null ? json.getString("sasl") : json.getString("sasl") + " " + narrow;

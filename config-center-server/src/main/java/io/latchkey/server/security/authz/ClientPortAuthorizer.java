@@ -188,10 +188,7 @@ public final class ClientPortAuthorizer implements WriteRule {
         return written == Visibility.ALL;
     }
 
-    /**
-     * Returns whether the znode may be a folder. An empty value is treated as no value, because earlier releases
-     * forward the client's data unchanged.
-     */
+    /** Returns whether the znode may be a folder. An empty value is treated as no value; see {@link #withFolders}. */
     static boolean isFolder(Request.Create create) {
         byte[] data = create.data();
         return (data == null || data.length == 0)

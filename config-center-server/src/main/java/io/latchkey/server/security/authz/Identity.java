@@ -52,8 +52,8 @@ public record Identity(IdentityType kind, String name) {
     }
 
     /**
-     * Returns the identifier that tokens, drafts, settings and audit records store. It is part of the data format, and
-     * servers of earlier releases compare it, so it must never be reworded.
+     * Returns the identifier that tokens, drafts, settings and audit records store. It is part of the data format,
+     * so it must never be reworded.
      */
     public String id() {
         return switch (kind) {

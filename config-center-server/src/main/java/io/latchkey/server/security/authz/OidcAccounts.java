@@ -10,9 +10,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Stores the links between users and identity provider accounts. Each account is a separate znode, because an earlier
- * release drops unknown fields when it updates a user. An account belongs to the user created in the same transaction,
- * not to a later user with that name.
+ * Stores the links between users and identity provider accounts. Each account is a separate znode. An account
+ * belongs to the user created in the same transaction, not to a later user with that name.
  */
 public final class OidcAccounts {
     public static final String PATH = AccessStore.ROOT + "/accounts";

@@ -44,7 +44,7 @@ public record Permission(Action verb, Resource scope) {
                 && covers(Action.WRITE, target.asPathResource());
     }
 
-    /** Returns whether the rule allows joining elections, which earlier releases do not support. */
+    /** Returns whether the rule allows joining elections. */
     boolean isElectionRule() {
         return scope.kind() == Resource.ResourceType.ELECTION;
     }

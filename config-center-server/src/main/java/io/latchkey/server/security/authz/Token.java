@@ -144,7 +144,7 @@ public record Token(
 
     /**
      * Returns whether the token can no longer authenticate. The leader decides this, because other servers' clocks may
-     * be wrong. A leader on an earlier release does not, in which case the token expires a day later.
+     * be wrong. Without a leader, the token expires a day later.
      */
     public boolean isExpired(long nowMs) {
         return ended || (expiresMs != 0 && nowMs - JUMP_MS >= expiresMs);

@@ -234,7 +234,6 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         assertThat(nonExpiring.getLong("expiresMs")).isEqualTo(own.getLong("expiresMs"));
     }
 
-    /** Clients of earlier releases omit the lifetime, or send 0, for a non-expiring token. */
     @Test
     @Tag("access-56")
     void token_expires_after_a_year_unless_never_expires_is_set() {

@@ -39,8 +39,6 @@ class HealthTest {
         assertThat(server.get("/metrics").body()).containsPattern("latchkey_clock_difference_seconds 1764\\d\\d");
         receiveClockSkew(0);
         assertThat(alerts()).isEqualTo("[]");
-        server.receiveStatus(2, new JsonObject().put("role", "LEADING")); // the status of an earlier release
-        assertThat(alerts()).isEqualTo("[]");
     }
 
     @Test

@@ -134,9 +134,8 @@ class ElectionWritePolicyTest {
         assertThat(deletes(entry(0))).as("the rule allows everything").isTrue();
     }
 
-    /** Older servers fail on an unknown rule, so new rules must be stored separately. */
     @Test
-    void election_rules_are_hidden_from_older_servers_and_unknown_rules_are_ignored() {
+    void election_rules_are_stored_separately_and_unknown_rules_are_ignored() {
         Role role = new Role("x", List.of(Permission.parse("lock election:shop"), Permission.parse("read orders/")));
         change(change -> change.put(role));
         assertThat(leader.tree().node(AccessStore.ROLES + "/x").data())
