@@ -139,9 +139,9 @@ groups:
           summary: "{{ $labels.instance }} has a nearly full disk"
           description: Free disk space. The server rejects writes unless another voter has space, and exits when its disk is full.
       - alert: LatchkeyCorruptData
-        # fires for a day after a repair, and until quarantined data is deleted; older servers export only the second name
+        # fires for a day after a repair, and until quarantined data is deleted
         expr: |
-          (latchkey_data_quarantined or latchkey_data_set_aside) == 1
+          latchkey_data_quarantined == 1
             or (latchkey_repaired_transactions_total > 0 and on (job, instance) process_uptime_seconds < 86400)
         labels: {severity: warning}
         annotations:
@@ -199,8 +199,7 @@ groups:
           summary: No backup has been taken for two days
           description: Check the job that runs 'latchkey backup'.
       - alert: LatchkeyClientsRejected
-        # older servers export only the second name
-        expr: (increase(latchkey_client_rejections_total[5m]) or increase(latchkey_client_refusals_total[5m])) > 10
+        expr: increase(latchkey_client_rejections_total[5m]) > 10
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -1507,13 +1507,12 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [releases, changed, memoryBytes, irreversible, warnings]
+                required: [releases, changed, memoryBytes, irreversible]
                 properties:
                   releases: {type: integer, description: The number of releases that it would publish}
                   changed: {type: integer, description: The number of keys that it would change}
                   memoryBytes: {type: integer, format: int64, description: The growth of the data in memory}
                   irreversible: {type: array, items: {type: string}, description: "What an undo would not restore, or the limit that would prevent it"}
-                  warnings: {type: array, items: {type: string}, deprecated: true, description: Always empty}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/drafts:
     get:
@@ -3374,7 +3373,6 @@ paths:
         - {name: neverExpires, in: query, description: Match tokens that never expire, schema: {type: boolean, default: false}}
         - {name: unusedDays, in: query, description: Match tokens that have been unused for this many days, schema: {type: integer, minimum: 1, maximum: 3650}}
         - {name: orphaned, in: query, description: "Match tokens whose creator was deleted or disabled, or has not signed in with SSO for 90 days", schema: {type: boolean, default: false}}
-        - {name: makerGone, in: query, deprecated: true, description: "Deprecated alias of `orphaned`", schema: {type: boolean, default: false}}
       responses:
         "200":
           description: The tokens, without their secrets

@@ -1,7 +1,6 @@
 # Scenarios that last for days. promtool evaluates every rule at every interval, so these use a longer one.
 rule_files:
   - ../../../../distribution/monitoring/alerts.yaml
-  - ../../../../distribution/monitoring/alerts-deprecated.yaml
 evaluation_interval: 10m
 tests:
   - name: a server stays down for more than a day, and comes back

@@ -1,7 +1,6 @@
 # The alerts fire for failing servers, and only for those.
 rule_files:
   - ../../../../distribution/monitoring/alerts.yaml
-  - ../../../../distribution/monitoring/alerts-deprecated.yaml
 evaluation_interval: 1m
 tests:
   - name: of two servers one ends after ten minutes, and a program that is none of ours never answers
@@ -107,11 +106,6 @@ tests:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteoutcomeunknown"
               summary: "Writes on b have an unknown outcome after leader changes"
               description: "No acknowledged write is lost, but clients received no result for these writes. Investigate the leader changes."
-      - alertname: LatchkeyWritesLost
-        eval_time: 50m
-        exp_alerts:
-          - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "Writes on b have an unknown outcome after leader changes"}
 
   - name: syncs of the disk take 10 ms on a, and a second on b, which gets full too
     interval: 1m
@@ -314,11 +308,6 @@ tests:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeylockholdersexpiring"
               summary: "Lock holders are crashing or stalling"
               description: "Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and network."
-      - alertname: LatchkeyHoldersDie
-        eval_time: 30m
-        exp_alerts:
-          - exp_labels: {severity: warning, job: latchkey}
-            exp_annotations: {summary: Lock holders are crashing or stalling}
 
   - name: a certificate has 30 days, another one two
     interval: 1m
@@ -370,31 +359,6 @@ tests:
               summary: "1 rollouts were rolled back, paused or cancelled automatically"
               description: "Run 'latchkey status' to list them, and 'latchkey rollout status' for the reason."
       - {alertname: LatchkeyRolloutNeedsAttention, eval_time: 71m, exp_alerts: []}
-
-  - name: the deprecated alerts fire once for an older server (a) and for one that exports both metric names (b)
-    interval: 1m
-    input_series:
-      - {series: 'latchkey_data_set_aside{instance="a"}', values: "1x60"}
-      - {series: 'latchkey_data_set_aside{instance="b"}', values: "1x60"}
-      - {series: 'latchkey_data_quarantined{instance="b"}', values: "1x60"}
-      - {series: 'latchkey_client_refusals_total{instance="a"}', values: "0+60x60"}
-      - {series: 'latchkey_client_refusals_total{instance="b"}', values: "0+60x60"}
-      - {series: 'latchkey_client_rejections_total{instance="b"}', values: "0+60x60"}
-    alert_rule_test:
-      - alertname: LatchkeyDamagedData
-        eval_time: 30m
-        exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a recovered lost or corrupt data from other servers}
-          - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: b recovered lost or corrupt data from other servers}
-      - alertname: LatchkeyRefusals
-        eval_time: 30m
-        exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a is rejecting clients}
-          - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: b is rejecting clients}
 
   - name: member 2 restarts, 3 is Pending, 4 is in a crash loop, and the server of job b is isolated
     interval: 1m

@@ -90,14 +90,9 @@ public final class MetricsRoutes {
                 .gauge("latchkey_journal_bytes", "Size of the journal on disk, in bytes.", status.journalBytes())
                 .gauge("latchkey_sessions", "Open sessions.", tree.sessions().size())
                 .gauge("latchkey_connections", "Client connections to this server.", clients.size())
-                .gauge("latchkey_standby_connections", "Deprecated, and always 0.", 0)
                 .counter(
                         "latchkey_client_rejections_total",
                         "Rejected client connections and requests. The log contains the reasons.",
-                        rejections)
-                .counter(
-                        "latchkey_client_refusals_total",
-                        "Deprecated alias of latchkey_client_rejections_total.",
                         rejections)
                 .gauge("latchkey_znodes", "Number of znodes.", tree.nodeCount())
                 .gauge("latchkey_ephemerals", "Number of ephemeral znodes.", tree.ephemeralCount())
@@ -158,10 +153,6 @@ public final class MetricsRoutes {
                 .gauge(
                         "latchkey_data_quarantined",
                         "1 if this server has quarantined corrupt data.",
-                        attention.isActive(ActiveAlerts.DAMAGED))
-                .gauge(
-                        "latchkey_data_set_aside",
-                        "Deprecated alias of latchkey_data_quarantined.",
                         attention.isActive(ActiveAlerts.DAMAGED))
                 .gauge(
                         "latchkey_data_conflict",
@@ -266,9 +257,6 @@ public final class MetricsRoutes {
         MetricsReport.Series keysSeries =
                 text.gauges("latchkey_namespace_keys", "Number of keys and key prefixes in a namespace.");
         uses.forEach((name, use) -> keysSeries.add(namespaceLabels(name), use.nodes() - 1));
-        MetricsReport.Series nodesSeries =
-                text.gauges("latchkey_namespace_nodes", "Deprecated alias of latchkey_namespace_keys.");
-        uses.forEach((name, use) -> nodesSeries.add(namespaceLabels(name), use.nodes() - 1));
         MetricsReport.Series bytesSeries =
                 text.gauges("latchkey_namespace_bytes", "Total size of the values in a namespace, in bytes.");
         uses.forEach((name, use) -> bytesSeries.add(namespaceLabels(name), use.bytes()));

@@ -45,9 +45,6 @@ public record TokenRoutes(HttpLoopContext loop) {
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String ORPHANED = "orphaned";
     private static final String WITH_TOKENS = "withTokens";
-    /** The response field, and the deprecated alias of the query parameter {@link #ORPHANED}. */
-    private static final String MAKER_GONE = "makerGone";
-
     private static final Set<String> FIELDS =
             Set.of("name", "roles", RequestedLifetime.FIELD, RequestedLifetime.NEVER, "personal");
 
@@ -60,8 +57,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                         this::list,
                         RequestedLifetime.NEVER,
                         UNUSED_DAYS,
-                        ORPHANED,
-                        MAKER_GONE),
+                        ORPHANED),
                 Endpoint.of(POST, TOKENS, RequiredPermission.checkedByHandler(Action.ADMINISTER), this::create),
                 Endpoint.of(
                         DELETE,
@@ -79,7 +75,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     private void list(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
         boolean neverExpires = request.isTrue(RequestedLifetime.NEVER);
-        boolean orphaned = request.isTrue(ORPHANED) || request.isTrue(MAKER_GONE);
+        boolean orphaned = request.isTrue(ORPHANED) ;
         int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !orphaned && unusedDays == 0;
         loop.readInBackground(request, tree -> {
@@ -116,7 +112,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                                             .filter(visible)
                                             .map(Token::id)
                                             .toList()))
-                            .put(MAKER_GONE, found.state().makerGone())));
+                            .put("makerGone", found.state().makerGone())));
             return ApiResponse.ok(new JsonObject().put("tokens", tokens));
         });
     }

@@ -91,7 +91,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
                     .put("changed", report.changed())
                     .put("memoryBytes", report.memoryBytes())
                     .put("irreversible", ApiJson.array(report.irreversible(), diagnostics::render))
-                    .put("warnings", new JsonArray()));
+                    );
         } catch (ConfigWriteException e) {
             throw diagnostics.render(e);
         }

@@ -539,7 +539,6 @@ class ReviewTest extends AuthenticatedServerTestBase {
         }
         assertThat(get("/metrics", admin).body())
                 .contains("latchkey_namespace_keys{config_namespace=\"small\",namespace=\"small\"} 3")
-                .contains("latchkey_namespace_nodes{config_namespace=\"small\",namespace=\"small\"} 3")
                 .contains("latchkey_namespace_bytes{config_namespace=\"small\",namespace=\"small\"} 10");
         assertOk(put(API + "small/settings", new JsonObject(), admin));
         assertOk(server.put(API + "small/keys/d", "1", "Authorization", admin));

@@ -31,7 +31,7 @@ class LegacyAdminKeyIdTest extends AuthenticatedServerTestBase {
         assertThat(json(get(TOKENS, admin)).getJsonArray("tokens"))
                 .map(token -> ((JsonObject) token).getString("madeBy"))
                 .containsExactly("admin key", "admin key", "admin key");
-        assertThat(json(get(TOKENS + "?makerGone=true", admin)).getJsonArray("tokens"))
+        assertThat(json(get(TOKENS + "?orphaned=true", admin)).getJsonArray("tokens"))
                 .isEmpty();
     }
 
