@@ -116,7 +116,7 @@ final class NodeComponentFactory {
     }
 
     static long segmentBytes(DiskConfig usual, long diskBytes) {
-        return Math.min(usual.segmentBytes(), Math.max(SEGMENT_BYTES_MIN, diskBytes / SEGMENTS_ON_SMALL_DISK));
+        return Math.clamp(diskBytes / SEGMENTS_ON_SMALL_DISK, SEGMENT_BYTES_MIN, usual.segmentBytes());
     }
 
     static long freeBytesMin(DiskConfig usual, long diskBytes) {
@@ -186,8 +186,7 @@ final class NodeComponentFactory {
     /** The rules that the leader applies to each write. */
     List<WriteRule> writeRules(ClusterCapacity capacity) {
         ClusterMembers members = membership();
-        UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
-                tree -> capacity.bytesMax(members.of(tree)));
+        UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(tree -> capacity.bytesMax(members.of(tree)));
         return List.of(
                 new ClientPortAuthorizer(),
                 new ZnodeLimitRule(),

@@ -316,11 +316,7 @@ public final class NodeVerticle extends VerticleBase {
             return Future.succeededFuture(engine);
         }
         LocalTreeView view = LocalTreeView.attach(context, engine);
-        AdminBootstrap created = new AdminBootstrap(
-                vertx,
-                view,
-                account,
-                passwords()::hashPassword);
+        AdminBootstrap created = new AdminBootstrap(vertx, view, account, passwords()::hashPassword);
         engineFailure.future().onSuccess(created::abort);
         // Unless a snapshot contains a user, a server that restarts without a quorum cannot open its ports, which
         // operators need for its status and a backup.
@@ -432,8 +428,7 @@ public final class NodeVerticle extends VerticleBase {
                 server::report,
                 watch,
                 deliveries,
-                new WriteSimulator(
-                        () -> components.writeRules(capacity), cluster::dataBytesMax, components.pending),
+                new WriteSimulator(() -> components.writeRules(capacity), cluster::dataBytesMax, components.pending),
                 components.pending,
                 components.leases(),
                 passwords(),

@@ -79,9 +79,9 @@ class LargeZnodesTest {
         new Random(1).nextBytes(large);
         try (EmbeddedNodes nodes = EmbeddedNodes.three().withoutPeerSecret()) {
             start(nodes, 1, "1", REQUEST_BYTES);
-start(nodes, 2, "2", REQUEST_BYTES);
-start(nodes, 3, "3", 1 << 20); // A follower replicates regardless of its own limit.
-nodes.awaitAll();
+            start(nodes, 2, "2", REQUEST_BYTES);
+            start(nodes, 3, "3", 1 << 20); // A follower replicates regardless of its own limit.
+            nodes.awaitAll();
             try (ZooKeeper first = nodes.connect(1);
                     ZooKeeper second = nodes.connect(2)) {
                 CompletableFuture<WatchedEvent> created = new CompletableFuture<>();

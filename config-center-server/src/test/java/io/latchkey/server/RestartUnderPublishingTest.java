@@ -35,6 +35,7 @@ class RestartUnderPublishingTest {
 
     @TempDir
     Path dir;
+
     private final Map<Integer, String> ports = new HashMap<>();
     private final AtomicInteger published = new AtomicInteger();
     private volatile boolean ended;
@@ -45,11 +46,11 @@ class RestartUnderPublishingTest {
             for (int id : List.of(1, 2, 3)) {
                 ports.put(id, Integer.toString(Ports.free()));
                 start(nodes, id);
-}
-nodes.awaitAll();
-int leader = nodes.awaitLeader();
-List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
-order.sort(Comparator.comparing(id -> id == leader));
+            }
+            nodes.awaitAll();
+            int leader = nodes.awaitLeader();
+            List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
+            order.sort(Comparator.comparing(id -> id == leader));
             String servers =
                     ports.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
             try (ConfigClient client = ConfigClient.connect(servers);
@@ -62,8 +63,8 @@ order.sort(Comparator.comparing(id -> id == leader));
                 for (int id : order) {
                     awaitMoreNumbers();
                     nodes.stop(id);
-start(nodes, id);
-nodes.awaitAll();
+                    start(nodes, id);
+                    nodes.awaitAll();
                 }
                 awaitMoreNumbers();
                 ended = true;
@@ -94,8 +95,8 @@ nodes.awaitAll();
     }
 
     private void start(EmbeddedNodes nodes, int id) throws Exception {
-nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
-}
+        nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
+    }
 
     private void awaitMoreNumbers() throws Exception {
         int before = published.get();

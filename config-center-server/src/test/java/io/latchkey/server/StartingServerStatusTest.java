@@ -44,10 +44,10 @@ class StartingServerStatusTest {
     }
 
     private static String roleOfServer3(EmbeddedNodes nodes) {
-return nodes.cluster(1).getJsonArray("servers").getJsonObject(2).getString("role");
-}
+        return nodes.cluster(1).getJsonArray("servers").getJsonObject(2).getString("role");
+    }
 
-@Test
+    @Test
     void peers_learn_the_status_of_a_server_whose_engine_is_still_starting() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             nodes.start(1, Map.of());
@@ -60,7 +60,8 @@ return nodes.cluster(1).getJsonArray("servers").getJsonObject(2).getString("role
                     slowToStart);
             try {
                 Waiting.until(
-                        "server 1 has the status of server 3", () -> !roleOfServer3(nodes).equals("UNKNOWN"));
+                        "server 1 has the status of server 3",
+                        () -> !roleOfServer3(nodes).equals("UNKNOWN"));
                 assertThat(started).isNotDone();
             } finally {
                 resumed.complete(null);

@@ -25,6 +25,7 @@ class UsersAndUpgradesTest {
     private static final String PASSWORD = "correct horse";
     private static final String TOKEN = "lk_k734j3zu_3IwkeebdLZrmT3wch4D0jIse-YZS8cXe4M26efbbN2IBtUK6n";
     private static final String REVOKED = "lk_etlvqfdi_NCQwZE9diBreDyYrbji7wS_IMrWsgBRm5rmtQuwOvwsc0o-Hg";
+
     @TempDir
     Path dir;
 

@@ -152,7 +152,7 @@ public final class AuditFile implements AuditForwarder.Sink {
         records.forEach(record -> text.append(record.json().encode()).append('\n'));
         Files.newByteChannel(file, APPEND, permissions(file)).close(); // The file may have been rotated.
         append(hardLink(), text.toString());
-        savePosition(records.get(records.size() - 1).json().encode());
+        savePosition(records.getLast().json().encode());
     }
 
     /** Returns the hard link that identifies the file wherever it is moved. */

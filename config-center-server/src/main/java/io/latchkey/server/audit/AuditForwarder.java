@@ -78,7 +78,7 @@ public final class AuditForwarder {
                         deliveredTrail = AuditTrail.node(tree);
                         return Future.succeededFuture(last);
                     }
-                    return receiver.deliver(records).map(taken -> AuditPosition.of(records.get(records.size() - 1)));
+                    return receiver.deliver(records).map(taken -> AuditPosition.of(records.getLast()));
                 });
     }
 }

@@ -138,7 +138,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
                 parts.add(new ArrayList<>());
                 chars = name.length();
             }
-            parts.get(parts.size() - 1).add(name);
+            parts.getLast().add(name);
         }
         return parts;
     }

@@ -99,7 +99,7 @@ public final class AuditSyslog implements AuditForwarder.Sink {
             Buffer message = message(record, machine);
             messages.appendString(message.length() + " ").appendBuffer(message);
         }
-        String last = records.get(records.size() - 1).json().encode();
+        String last = records.getLast().json().encode();
         undelivered = true;
         return send(messages)
                 .compose(taken -> WorkerPool.AUDIT.run(vertx, () -> savePosition(last)))

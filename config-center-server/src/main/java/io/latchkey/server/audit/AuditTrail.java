@@ -134,8 +134,7 @@ public final class AuditTrail {
         for (long number = trail.createCount() - 1; number >= oldest; number--) {
             ZNode node = trail.child(Long.toString(number));
             if (node != null && !position.isBefore(node.czxid(), number)) {
-                Collections.reverse(numbers);
-                return numbers; // The common case, reached after a few records.
+                return numbers.reversed(); // The common case, reached after a few records.
             }
             numbers.add(number);
         }

@@ -125,17 +125,21 @@ public final class AuditWriteRule implements WriteRule {
     private static Map<AuditedLocation, String> actionsByLocation(DataTree before, List<Change> changes) {
         Map<AuditedLocation, String> actions = Map.of(); // The common case.
         for (Change change : changes) {
-            String path = change instanceof Change.OfNode c ? c.path() : null;
-            String action = change instanceof Change.Created
-                    ? "make"
-                    : change instanceof Change.Deleted
-                            ? "delete"
-                            : change instanceof Change.AclChanged ? "change ACL" : "change";
+            if (!(change instanceof Change.OfNode node)) {
+                continue;
+            }
+            String path = node.path();
+            String action = switch (node) {
+                case Change.Created _ -> "make";
+                case Change.Deleted _ -> "delete";
+                case Change.AclChanged _ -> "change ACL";
+                case Change.DataChanged _ -> "change";
+            };
             JsonObject submittedRecord =
                     change instanceof Change.DataChanged c && c.path().equals(AuditTrail.PATH)
                             ? AuditRecord.parseFields(c.node().data())
                             : null;
-            if (path != null && (submittedRecord != null || targetOf(path) != null)) {
+            if (submittedRecord != null || targetOf(path) != null) {
                 actions = actions.isEmpty() ? new LinkedHashMap<>() : actions;
                 add(
                         actions,

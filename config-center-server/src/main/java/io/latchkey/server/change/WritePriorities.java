@@ -69,30 +69,31 @@ public record WritePriorities(PendingStores stores) implements WriteClassifier {
     }
 
     private WritePriority priority(Request request, DataTree before, DataTree after) {
-        if (request instanceof Request.Multi multi) {
-            return multi.ops().stream()
-                    .map(op -> priority(op, before, after))
-                    .reduce(WritePriority.LOCK, WritePriority::min);
-        } else if (request instanceof Request.Create create) {
-            return priority(create);
-        } else if (request instanceof Request.SetData set) {
-            return endsRollout(set.path(), before, after) || DraftStore.recordsDiscard(before, after, set.path())
-                    ? WritePriority.DELETION
-                    : priority(set, before.node(set.path()));
-        } else if (request instanceof Request.Acquire acquire) {
-            return acquire.entries().stream()
-                    .map(WritePriorities::priority)
-                    .reduce(WritePriority.LOCK, WritePriority::min);
-        } else if (request instanceof Request.TakePermits permits) {
-            return priority(permits.entry());
-        } else if (request instanceof Request.OpenSession
-                || request instanceof Request.Check
-                || MinHold.requestedBy(request) != null) {
-            return WritePriority.LOCK;
-        } else if (request instanceof Request.Delete || request instanceof Request.ReapContainer) {
-            return WritePriority.DELETION;
-        }
-        return WritePriority.DATA;
+        return switch (request) {
+            case Request.Multi(List<Request> ops) ->
+                ops.stream().map(op -> priority(op, before, after)).reduce(WritePriority.LOCK, WritePriority::min);
+            case Request.Create create -> priority(create);
+            case Request.SetData set ->
+                endsRollout(set.path(), before, after) || DraftStore.recordsDiscard(before, after, set.path())
+                        ? WritePriority.DELETION
+                        : priority(set, before.node(set.path()));
+            case Request.Acquire acquire ->
+                acquire.entries().stream()
+                        .map(WritePriorities::priority)
+                        .reduce(WritePriority.LOCK, WritePriority::min);
+            case Request.TakePermits permits -> priority(permits.entry());
+            case Request.SetAcl set -> MinHold.requestedBy(set) == null ? WritePriority.DATA : WritePriority.LOCK;
+            case Request.OpenSession _, Request.Check _ -> WritePriority.LOCK;
+            case Request.Delete _, Request.ReapContainer _ -> WritePriority.DELETION;
+            case Request.Sync _,
+                    Request.Refused _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _ -> WritePriority.DATA;
+        };
     }
 
     /** The last event makes the record longer, which must not prevent the deletion that ends the rollout. */

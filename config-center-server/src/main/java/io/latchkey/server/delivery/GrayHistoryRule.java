@@ -38,7 +38,7 @@ public final class GrayHistoryRule implements WriteRule {
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Set<String> namespaces = GrayReleaseStore.touched(changes);
-        if (namespaces.isEmpty() ) {
+        if (namespaces.isEmpty()) {
             return List.of();
         }
         List<Txn> txns = new ArrayList<>();

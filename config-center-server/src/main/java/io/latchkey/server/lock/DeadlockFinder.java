@@ -155,16 +155,15 @@ final class DeadlockFinder {
                 open.add(inSearchOrder(edgesOf.apply(start)));
             }
             while (!open.isEmpty() && identities.size() < FOUND_MAX) {
-                List<Edge> rest = open.get(open.size() - 1);
+                List<Edge> rest = open.getLast();
                 if (rest.isEmpty()) {
-                    open.remove(open.size() - 1);
-                    long left =
-                            way.isEmpty() ? start : way.remove(way.size() - 1).next();
+                    open.removeLast();
+                    long left = way.isEmpty() ? start : way.removeLast().next();
                     place.remove(left);
                     done.add(left);
                     continue;
                 }
-                Edge edge = rest.remove(rest.size() - 1);
+                Edge edge = rest.removeLast();
                 Integer back = place.get(edge.next());
                 if (back != null) {
                     List<Edge> cycle = new ArrayList<>(way.subList(back, way.size()));

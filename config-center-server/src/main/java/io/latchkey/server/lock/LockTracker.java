@@ -177,28 +177,39 @@ final class LockTracker {
         ReleaseCause sessionEnd = null;
         boolean forced = false;
         for (Change change : committed.changes()) {
-            if (change instanceof Change.SessionClosed closed) {
-                owners.remove(closed.id());
-                sessionEnd = causeOf(closed, committed);
-            } else if (change instanceof Change.Created created) {
-                forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
-                if (EntryQueue.isEntry(created.path(), created.node().kind())) {
+            switch (change) {
+                case Change.SessionClosed closed -> {
+                    owners.remove(closed.id());
+                    sessionEnd = causeOf(closed, committed);
+                }
+                case Change.Created created -> {
+                    forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
+                    if (EntryQueue.isEntry(created.path(), created.node().kind())) {
+                        queues = queues == null ? new LinkedHashMap<>() : queues;
+                        touched(queues, created.path()).created.add(created);
+                        rememberOwner(created.node());
+                    }
+                }
+                case Change.Deleted deleted
+                when EntryQueue.isEntry(deleted.path(), deleted.was().kind()) -> {
                     queues = queues == null ? new LinkedHashMap<>() : queues;
-                    touched(queues, created.path()).created.add(created);
-                    rememberOwner(created.node());
+                    touched(queues, deleted.path()).deleted.add(deleted);
                 }
-            } else if (change instanceof Change.Deleted deleted
-                    && EntryQueue.isEntry(deleted.path(), deleted.was().kind())) {
-                queues = queues == null ? new LinkedHashMap<>() : queues;
-                touched(queues, deleted.path()).deleted.add(deleted);
-            } else if (change instanceof Change.Deleted deleted && CuratorLatches.isLatch(deleted.path())) {
-                latchLeft(ZPath.parent(deleted.path()), before, committed);
-            } else if (change instanceof Change.DataChanged changed
-                    && EntryQueue.isEntry(changed.path(), changed.node().kind())) {
-                ZNode was = before.node(changed.path());
-                if (was != null && replacedOwners.size() < OWNERS_MAX) {
-                    replacedOwners.putIfAbsent(changed.path(), LockInspector.owner(was));
+                case Change.Deleted deleted
+                when CuratorLatches.isLatch(deleted.path()) ->
+                    latchLeft(ZPath.parent(deleted.path()), before, committed);
+                case Change.DataChanged changed
+                when EntryQueue.isEntry(changed.path(), changed.node().kind()) -> {
+                    ZNode was = before.node(changed.path());
+                    if (was != null && replacedOwners.size() < OWNERS_MAX) {
+                        replacedOwners.putIfAbsent(changed.path(), LockInspector.owner(was));
+                    }
                 }
+                case Change.Deleted _,
+                        Change.DataChanged _,
+                        Change.AclChanged _,
+                        Change.SessionOpened _,
+                        Change.SessionAttached _ -> {}
             }
         }
         if (queues == null) {

@@ -72,7 +72,9 @@ public final class ClusterStatus implements PeerStatus {
     @Override
     public byte[] localStatus() {
         return ServerStatus.of(
-                        status.get(), features.supported(), WallClock.nowMs(),
+                        status.get(),
+                        features.supported(),
+                        WallClock.nowMs(),
                         capacity.budget().data(),
                         capacity.reported().all(),
                         signInRequired)

@@ -42,7 +42,9 @@ public record ServerStatus(
     private static final int MEMBER_LIMITS_MAX = 20;
 
     static ServerStatus of(
-            EngineStatus status, int featureLevel, long clockMs,
+            EngineStatus status,
+            int featureLevel,
+            long clockMs,
             long dataBytesMax,
             Map<Integer, Long> memberLimits,
             boolean signInRequired) {
@@ -112,13 +114,13 @@ public record ServerStatus(
     }
 
     private static <T> T required(@Nullable T field) {
-if (field == null) {
-throw new DecodeException("a field of the status is missing");
-}
-return field;
-}
+        if (field == null) {
+            throw new DecodeException("a field of the status is missing");
+        }
+        return field;
+    }
 
-/** Returns null if the bytes are not a status. */
+    /** Returns null if the bytes are not a status. */
     public static @Nullable ServerStatus decode(byte[] bytes) {
         try {
             JsonObject json = new JsonObject(Buffer.buffer(bytes));

@@ -21,9 +21,9 @@ public final class ZnodeLimitRule implements WriteRule {
         if (op instanceof Request.Create create) {
             boolean nearLimit = create.path().length() + SEQUENCE_NUMBER.length() > ZPath.LENGTH_MAX;
             String path = nearLimit && create.mode().sequential() ? create.path() + SEQUENCE_NUMBER : create.path();
-            return check( path, create.data());
+            return check(path, create.data());
         }
-        return op instanceof Request.SetData set ? check( set.path(), set.data()) : null;
+        return op instanceof Request.SetData set ? check(set.path(), set.data()) : null;
     }
 
     private @Nullable ErrorCode check(String path, byte @Nullable [] data) {
@@ -35,7 +35,9 @@ public final class ZnodeLimitRule implements WriteRule {
         if (limit == null) {
             return null;
         }
-        log.warn(limit.name(), "rejected a write to " + ZnodeLimit.abbreviate(path) + ": it exceeds " + limit.description());
+        log.warn(
+                limit.name(),
+                "rejected a write to " + ZnodeLimit.abbreviate(path) + ": it exceeds " + limit.description());
         return ErrorCode.BAD_ARGUMENTS;
     }
 }

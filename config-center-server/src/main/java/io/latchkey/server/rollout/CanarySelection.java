@@ -123,7 +123,7 @@ final class CanarySelection {
     void grow(ApplicationEvidence application, int target) {
         List<ProcessEvidence> candidates = candidates(application);
         List<ProcessEvidence> chosen =
-                candidates.subList(0, Math.min(candidates.size(), Math.max(0, target - selected(application))));
+                candidates.subList(0, Math.clamp(target - selected(application), 0, candidates.size()));
         // Half of the list remains free for replacements and for applications that arrive later.
         boolean fits = 2 * (names.size() + chosen.size()) <= GrayTargeting.INSTANCES_MAX
                 && 2
@@ -210,7 +210,7 @@ final class CanarySelection {
                 .mapToInt(String::length)
                 .sum();
         boolean fits = stored + known.stream().mapToInt(String::length).sum() <= GrayTargeting.INSTANCE_CHARACTERS_MAX;
-        if ( percent == 0 && fits && !known.isEmpty()) {
+        if (percent == 0 && fits && !known.isEmpty()) {
             shares.putIfAbsent(application.name(), new Share(GrayTargeting.ALL, known));
         }
     }

@@ -19,11 +19,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Starts or schedules a rollout from drafts. Their approval covers their own plan, or else any default plan. */
-public record DraftRollout(
-        DraftWrite.Publish publish,
-        ConfigWrite withoutPlan,
-        boolean byDefaultPlan,
-        long nowMs)
+public record DraftRollout(DraftWrite.Publish publish, ConfigWrite withoutPlan, boolean byDefaultPlan, long nowMs)
         implements ConfigWrite {
     @Override
     public String namespace() {
@@ -72,7 +68,8 @@ public record DraftRollout(
     private WritePlan rollOut(ConfigTree config, Provenance by, List<Draft> drafts, RolloutPlan plan) {
         String timeError = plan.timeError(nowMs);
         if (timeError != null) {
-            throw new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, timeError + "; save the drafts again with another time");
+            throw new ConfigWriteException(
+                    ConfigFailureReason.NOT_ACCEPTED, timeError + "; save the drafts again with another time");
         }
         List<KeyWrite> edits = drafts.stream()
                 .map(draft -> new KeyWrite(draft.key(), draft.value(), WriteCondition.NONE))

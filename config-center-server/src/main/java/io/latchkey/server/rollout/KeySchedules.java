@@ -50,7 +50,7 @@ final class KeySchedules {
      */
     void requireCompatible() {
         for (Rollout other : others) {
-            if ( time(other).equals(time(rollout))) {
+            if (time(other).equals(time(rollout))) {
                 String key = other.spec().keyNames().stream()
                         .filter(keys::contains)
                         .findFirst()
@@ -61,7 +61,7 @@ final class KeySchedules {
                                 .key(key)
                                 .text(" is already scheduled for " + time(other) + " by rollout " + other.number()
                                         + "; each change to a key must have its own time. To replace it, run"
- + " 'latchkey rollout abort " + other.namespace() + " "
+                                        + " 'latchkey rollout abort " + other.namespace() + " "
                                         + other.number() + "'"));
             }
         }

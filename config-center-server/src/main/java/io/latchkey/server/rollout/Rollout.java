@@ -54,7 +54,7 @@ public record Rollout(
     }
 
     public RolloutEvent latest() {
-        return events.get(events.size() - 1);
+        return events.getLast();
     }
 
     public RolloutState state() {

@@ -169,13 +169,7 @@ public final class RolloutDriver {
         int skewed = cluster.status().clockSkew().alerts().size();
         boolean clockTrusted = nowMs >= clockTrustedFromMs
                 && 2 * skewed <= cluster.status().all().size();
-        return new Round(
-                view.tree(),
-                leading,
-                nowMs,
-                faultMs,
-                wallMs,
-                clockTrusted);
+        return new Round(view.tree(), leading, nowMs, faultMs, wallMs, clockTrusted);
     }
 
     private Future<?> commit(Proposal proposal) {

@@ -85,13 +85,7 @@ final class RolloutEvaluator {
      * @param wallMs the wall clock, which only timestamps events and starts scheduled rollouts
      * @param clockTrusted false after a jump of that clock, or while it disagrees with the other servers
      */
-    record Round(
-            DataTree tree,
-            boolean leading,
-            long nowMs,
-            long faultMs,
-            long wallMs,
-            boolean clockTrusted) {}
+    record Round(DataTree tree, boolean leading, long nowMs, long faultMs, long wallMs, boolean clockTrusted) {}
 
     record Proposal(Rollout before, RolloutWrite.Commit commit) {}
 

@@ -25,11 +25,7 @@ import java.util.Objects;
  *
  * @param overwrite whether a cancelled change may replace the values that were published after it was scheduled
  */
-public record RolloutRetry(
-        String namespace,
-        int number,
-        boolean overwrite,
-        long nowMs) implements ConfigWrite {
+public record RolloutRetry(String namespace, int number, boolean overwrite, long nowMs) implements ConfigWrite {
     @Override
     public Collection<String> keys(ConfigTree config) {
         return new RolloutStore(config.tree(), namespace).require(number).spec().keyNames();

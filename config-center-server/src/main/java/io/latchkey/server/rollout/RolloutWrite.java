@@ -20,6 +20,7 @@ import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.GrayWrite;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
@@ -67,12 +68,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
      *
      * @param edits the values, with the conditions that must hold now
      */
-    record Create(
-            String namespace,
-            List<KeyWrite> edits,
-            RolloutPlan schedule,
-            long nowMs)
-            implements RolloutWrite {
+    record Create(String namespace, List<KeyWrite> edits, RolloutPlan schedule, long nowMs) implements RolloutWrite {
         @Override
         public Collection<String> suppliedKeys() {
             return KeyWrite.names(edits);
@@ -133,7 +129,9 @@ public sealed interface RolloutWrite extends ConfigWrite {
             List<RolloutSpec.Key> keys = items.stream()
                     .map(item -> new RolloutSpec.Key(item.key().key(), item.value() == null, item.base(), 0))
                     .toList();
-            return new RolloutSpec(keys, schedule, by);
+            // The gray release shows the stored author, which must therefore not be blank.
+            Note note = new Note(by.author(), by.comment());
+            return new RolloutSpec(keys, schedule, new Provenance(note, by.actor(), by.approval(), by.check()));
         }
 
         /** Omits the deletions of keys that an earlier schedule will create. */
@@ -311,8 +309,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
      *
      * @param seen the event count that the user saw, or -1 for any
      */
-    record Control(String namespace, int number, UserAction action, int seen, long nowMs)
-            implements RolloutWrite {
+    record Control(String namespace, int number, UserAction action, int seen, long nowMs) implements RolloutWrite {
 
         @Override
         public Collection<String> keys(ConfigTree config) {

@@ -34,9 +34,7 @@ final class StepPolicy {
         this.evidence = seen.evidence();
         this.judged = evidence.judged();
         this.audience = audience;
-        this.selection = new CanarySelection(
-                audience,
-                Objects.hash(rollout.namespace(), rollout.number()));
+        this.selection = new CanarySelection(audience, Objects.hash(rollout.namespace(), rollout.number()));
     }
 
     /** Returns null if nothing is to be done yet. */

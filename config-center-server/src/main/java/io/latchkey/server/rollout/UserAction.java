@@ -74,7 +74,7 @@ public enum UserAction {
                 : rollout.step() == 0 ? event : event.as(Transition.REPEATED);
         Canaries canaries = rollout.canaries().waivingSuspects();
         Rollout next = rollout.after(resumed).withCanaries(canaries);
-        return unproven 
+        return unproven
                 ? next.withCoverage(canaries.coverage()
                         .afterResume(mayAccept || canaries.rosters().isEmpty()))
                 : next;

@@ -152,9 +152,7 @@ record EventExtractor(
                                 : "drafts approved, not scheduled yet",
                 approval
                         ? caller()
-                        : editors.isEmpty()
-                                ? first.author()
-                                : editors.get(editors.size() - 1).name(),
+                        : editors.isEmpty() ? first.author() : editors.getLast().name(),
                 first.comment(),
                 drafts.stream().map(draft -> draft.key().key()).toList(),
                 drafts.size(),

@@ -55,7 +55,7 @@ final class ReceiverResponse {
         };
         return result.succeeded()
                 ? result
-                : result.withRetryAfter(Math.max(0, Math.min(requestedPauseMs(nowMs), PAUSE_MS_MAX)));
+                : result.withRetryAfter(Math.clamp(requestedPauseMs(nowMs), 0, PAUSE_MS_MAX));
     }
 
     /** Only the code 0 confirms a delivery. The service's message is omitted, because it can quote the request. */

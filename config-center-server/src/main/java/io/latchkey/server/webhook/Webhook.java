@@ -29,7 +29,7 @@ public record Webhook(
         WebhookFormat format,
         WebhookCredentials credentials) {
     /** Definitions of earlier releases, which have neither a format nor credentials. */
-private static final int PLAIN_VERSION = 1;
+    private static final int PLAIN_VERSION = 1;
 
     private static final int FORMATS_VERSION = 2;
 
@@ -117,9 +117,18 @@ private static final int PLAIN_VERSION = 1;
     }
 
     byte[] encode() {
-        return new JsonObject().put("v", FORMATS_VERSION).put("id", id).put("url", url.text()).put("secret", secret.text())
-.put("events", new JsonArray(events)).put("namespaces", new JsonArray(namespaces)).put("format", format.externalName())
-.put("authorization", credentials.authorization()).put("serviceSecret", credentials.serviceSecret()).toBuffer().getBytes();
+        return new JsonObject()
+                .put("v", FORMATS_VERSION)
+                .put("id", id)
+                .put("url", url.text())
+                .put("secret", secret.text())
+                .put("events", new JsonArray(events))
+                .put("namespaces", new JsonArray(namespaces))
+                .put("format", format.externalName())
+                .put("authorization", credentials.authorization())
+                .put("serviceSecret", credentials.serviceSecret())
+                .toBuffer()
+                .getBytes();
     }
 
     /** Returns null for a definition of a later version. */

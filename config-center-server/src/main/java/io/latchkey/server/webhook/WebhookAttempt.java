@@ -116,28 +116,36 @@ final class WebhookAttempt {
     }
 
     private String describeUnresolved(Throwable failure) {
-        if (failure instanceof ReceiverResolver.ForbiddenAddressException) {
-            return "the host resolves to a link-local, wildcard or multicast address";
-        } else if (failure instanceof UnknownHostException) {
-            return "cannot resolve the host name"
-                    + (proxied ? "; set http.webhookProxyResolves if only the proxy can resolve it" : "");
-        }
-        return describe(failure);
+        return switch (failure) {
+            case ReceiverResolver.ForbiddenAddressException _ ->
+                "the host resolves to a link-local, wildcard or multicast address";
+            case UnknownHostException _ ->
+                "cannot resolve the host name"
+                        + (proxied ? "; set http.webhookProxyResolves if only the proxy can resolve it" : "");
+            default -> describe(failure);
+        };
     }
 
     /** Exception messages are not used, because they contain the receiver's address. */
     private String describe(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof HttpProxyConnectException) {
-                Matcher status = PROXY_STATUS.matcher(String.valueOf(cause.getMessage()));
-                return "the proxy rejected the connection" + (status.find() ? " with HTTP " + status.group(1) : "");
-            } else if (cause instanceof ProxyConnectException) {
-                return "cannot connect through the proxy";
-            } else if (cause instanceof SSLException) {
-                return "TLS handshake failed; the certificate must match the host and be trusted by the JVM truststore"
-                        + " or http.webhookCa";
-            } else if (request == null && (cause instanceof SocketException || cause instanceof UnknownHostException)) {
-                return proxied ? "cannot connect to the proxy" : "cannot connect";
+            switch (cause) {
+                case HttpProxyConnectException _ -> {
+                    Matcher status = PROXY_STATUS.matcher(String.valueOf(cause.getMessage()));
+                    return "the proxy rejected the connection" + (status.find() ? " with HTTP " + status.group(1) : "");
+                }
+                case ProxyConnectException _ -> {
+                    return "cannot connect through the proxy";
+                }
+                case SSLException _ -> {
+                    return "TLS handshake failed; the certificate must match the host and be trusted by the JVM truststore"
+                            + " or http.webhookCa";
+                }
+                case SocketException _, UnknownHostException _
+                when request == null -> {
+                    return proxied ? "cannot connect to the proxy" : "cannot connect";
+                }
+                default -> {}
             }
         }
         return "no valid response (" + failure.getClass().getSimpleName() + ")";

@@ -226,7 +226,7 @@ class ChangePipelineEdgesTest {
 
     @Test
     void recreated_draft_continues_its_versions() {
-assertThat(saveAndDiscardDraft()).isEqualTo(1);
+        assertThat(saveAndDiscardDraft()).isEqualTo(1);
         assertThat(saveAndDiscardDraft()).isEqualTo(2);
     }
 

@@ -1,14 +1,11 @@
 package io.latchkey.server.http;
 
-import io.vertx.core.buffer.Buffer;
-import io.latchkey.server.common.WallClock;
-import io.latchkey.zab.core.Role;
-import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.change.WriteSimulator;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
+import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.delivery.DeliveryTable;
@@ -28,17 +25,20 @@ import io.latchkey.server.monitoring.EditPresenceTracker;
 import io.latchkey.server.monitoring.LeaseRenewals;
 import io.latchkey.server.monitoring.RemotePresenceTable;
 import io.latchkey.server.monitoring.ServerReport;
+import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.rollout.RolloutRecords;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.webhook.WebhookNetwork;
 import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.ZabServer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.transport.Transport;
 import java.util.List;
@@ -109,8 +109,22 @@ public final class StandaloneHttpServer extends HttpTestClient {
 
     /** Delivers the status of another member, which is that of an idle follower except for these fields. */
     public void receiveStatus(int member, JsonObject fields) {
-byte[] idle = new ServerStatus(Role.FOLLOWING, false, 0, 0, 0, FeatureLevels.SUPPORTED, false, WallClock.nowMs(), false, null, Long.MAX_VALUE, Map.of(), false).encode();
-JsonObject status = new JsonObject(Buffer.buffer(idle)).mergeIn(fields);
+        byte[] idle = new ServerStatus(
+                        Role.FOLLOWING,
+                        false,
+                        0,
+                        0,
+                        0,
+                        FeatureLevels.SUPPORTED,
+                        false,
+                        WallClock.nowMs(),
+                        false,
+                        null,
+                        Long.MAX_VALUE,
+                        Map.of(),
+                        false)
+                .encode();
+        JsonObject status = new JsonObject(Buffer.buffer(idle)).mergeIn(fields);
         dependencies.cluster().status().onStatus(member, status.toBuffer().getBytes());
     }
 

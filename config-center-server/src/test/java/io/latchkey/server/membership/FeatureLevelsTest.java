@@ -1,15 +1,15 @@
 package io.latchkey.server.membership;
 
-import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
-import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
-import io.latchkey.zab.core.Phase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.monitoring.ClusterStatus;
+import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
+import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -35,7 +35,8 @@ class FeatureLevelsTest {
     /** Released servers disable users, rollouts and other features while a member reports less. */
     @Test
     void a_server_reports_level_6() {
-        JsonObject status = new JsonObject(Buffer.buffer(server(1, new FeatureLevels(1)).localStatus()));
+        JsonObject status =
+                new JsonObject(Buffer.buffer(server(1, new FeatureLevels(1)).localStatus()));
 
         assertThat(status.getInteger("featureLevel")).isEqualTo(6);
     }

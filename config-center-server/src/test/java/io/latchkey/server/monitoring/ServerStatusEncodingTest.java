@@ -1,7 +1,5 @@
 package io.latchkey.server.monitoring;
 
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.buffer.Buffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.peer.PeerStatus;
@@ -11,6 +9,8 @@ import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerStatusEncodingTest {
-private static final ServerStatus LEADER = new ServerStatus(Role.LEADING, true, 1, 0, 0, 6, false, 1, false, Map.of(), 1, Map.of(), false);
+    private static final ServerStatus LEADER =
+            new ServerStatus(Role.LEADING, true, 1, 0, 0, 6, false, 1, false, Map.of(), 1, Map.of(), false);
 
     @Test
     void status_round_trips_within_the_size_limit() {
@@ -75,7 +76,7 @@ private static final ServerStatus LEADER = new ServerStatus(Role.LEADING, true, 
     @Test
     void unknown_fields_from_a_newer_release_are_ignored() {
         JsonObject newer = new JsonObject(Buffer.buffer(LEADER.encode())).put("weather", "fine");
-assertThat(ServerStatus.decode(newer.toBuffer().getBytes())).isEqualTo(LEADER);
+        assertThat(ServerStatus.decode(newer.toBuffer().getBytes())).isEqualTo(LEADER);
     }
 
     @ParameterizedTest
@@ -85,11 +86,11 @@ assertThat(ServerStatus.decode(newer.toBuffer().getBytes())).isEqualTo(LEADER);
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"serving", "featureLevel", "clockMs", "dataBytesMax", "memberLimits"})
-void status_without_a_value_for_a_field_decodes_to_null(String field) {
-JsonObject json = new JsonObject(Buffer.buffer(LEADER.encode())).putNull(field);
-assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
-json.remove(field);
-assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
-}
+    @ValueSource(strings = {"serving", "featureLevel", "clockMs", "dataBytesMax", "memberLimits"})
+    void status_without_a_value_for_a_field_decodes_to_null(String field) {
+        JsonObject json = new JsonObject(Buffer.buffer(LEADER.encode())).putNull(field);
+        assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
+        json.remove(field);
+        assertThat(ServerStatus.decode(json.toBuffer().getBytes())).isNull();
+    }
 }

@@ -34,10 +34,13 @@ class ZnodeLimitRuleTest {
             assertThat(create(rule, "/configs/books", 2 * MIB)).isNull();
             assertThat(create(rule, "/config/a/" + "n".repeat(4_096), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
             String longestKey = "/config/a/" + "n".repeat(4_086);
-assertThat(create(rule, longestKey, MIB)).isNull();
-assertThat(create(rule, longestKey, 0, CreateMode.EPHEMERAL_SEQUENTIAL)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-assertThat(rule.authorize(DataTree.empty(), new Request.SetData("/config/a/b", new byte[MIB + 1], -1), CONTEXT)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
-assertThat(create(rule, "/config/a/b", MIB + 1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(rule, longestKey, MIB)).isNull();
+            assertThat(create(rule, longestKey, 0, CreateMode.EPHEMERAL_SEQUENTIAL))
+                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(rule.authorize(
+                            DataTree.empty(), new Request.SetData("/config/a/b", new byte[MIB + 1], -1), CONTEXT))
+                    .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+            assertThat(create(rule, "/config/a/b", MIB + 1)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
             assertThat(create(rule, "/a".repeat(2_049), 0)).isEqualTo(ErrorCode.BAD_ARGUMENTS);
             assertThat(String.join("\n", log.messages()))
                     .contains("key length limit", "value size limit", "path depth limit");

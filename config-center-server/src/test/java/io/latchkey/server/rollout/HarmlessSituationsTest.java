@@ -117,8 +117,8 @@ class HarmlessSituationsTest {
     void schedule_that_is_due_during_another_rollout_completes() {
         service("app", 4, 0);
         KeyWrite other = new KeyWrite(new ConfigKey("shop", "other"), new byte[1], WriteCondition.NONE);
-        assertThat(shop.commit(new RolloutWrite.Create(
-                        "shop", List.of(other), shop.plan(STEPS, false, null), shop.wallMs())))
+        assertThat(shop.commit(
+                        new RolloutWrite.Create("shop", List.of(other), shop.plan(STEPS, false, null), shop.wallMs())))
                 .isTrue();
         shop.start(STEPS, false, Duration.ofMinutes(1));
         assertCompletes(true);

@@ -18,8 +18,7 @@ class KeySchedulesTest {
 
     private final SimulatedRollout shop = new SimulatedRollout(2);
 
-    private boolean schedule(
-            ConfigKey key, @Nullable String value, int minutes, String steps) {
+    private boolean schedule(ConfigKey key, @Nullable String value, int minutes, String steps) {
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
         RolloutPlan plan = shop.plan(steps, false, Duration.ofMinutes(minutes));
         return shop.commit(new RolloutWrite.Create(

@@ -413,13 +413,7 @@ final class SimulatedRollout {
         }
         return leader
                 .evaluate(
-                        new RolloutEvaluator.Round(
-                                tree,
-                                true,
-                                nowMs,
-                                faultMs,
-                                START_MS + nowMs,
-                                clockTrusted),
+                        new RolloutEvaluator.Round(tree, true, nowMs, faultMs, START_MS + nowMs, clockTrusted),
                         gossipSynced ? tree.zxid() : 0)
                 .stream()
                 .map(RolloutEvaluator.Proposal::commit)

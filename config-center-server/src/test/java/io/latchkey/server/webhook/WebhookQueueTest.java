@@ -94,12 +94,8 @@ class WebhookQueueTest {
         assertThat(queue().lost()).isEqualTo(5);
         assertThat(head().getInteger("release")).isEqualTo(6);
         WebhookHealth health = new WebhookHealth(tree);
-        assertThat(health.alerts(NOW_MS))
-                .singleElement()
-                .asString()
-                .contains("'ci' lost events");
-        assertThat(health.alerts(NOW_MS + TimeUnit.HOURS.toMillis(1)))
-                .isEmpty();
+        assertThat(health.alerts(NOW_MS)).singleElement().asString().contains("'ci' lost events");
+        assertThat(health.alerts(NOW_MS + TimeUnit.HOURS.toMillis(1))).isEmpty();
     }
 
     @Test

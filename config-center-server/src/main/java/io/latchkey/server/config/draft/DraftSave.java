@@ -132,7 +132,7 @@ public record DraftSave(
     }
 
     private static int nextVersion(DraftStore store, Draft draft) {
-        return  DraftVersions.next(store.tree(), draft.key(), store.get(draft.key()));
+        return DraftVersions.next(store.tree(), draft.key(), store.get(draft.key()));
     }
 
     private static String sharedAudience(List<Draft> drafts) {

@@ -49,8 +49,7 @@ public interface DraftWrite extends ConfigWrite {
      * @param expected the expected draft version, or -1 for any
      * @param revision the expected revision of the request to discard, or null to discard only the draft
      */
-    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor)
-            implements DraftWrite {
+    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor) implements DraftWrite {
         @Override
         public String namespace() {
             return key.namespace();

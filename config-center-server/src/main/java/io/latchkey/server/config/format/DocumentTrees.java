@@ -51,20 +51,25 @@ final class DocumentTrees {
         Deque<OpenCollection> open = new ArrayDeque<>();
         long nodes = 0;
         for (Event event : YamlFlattener.events(text)) {
-            if (event instanceof AliasEvent alias) {
-                long size = sizes.getOrDefault(alias.getAlias(), 1L);
-                ExpansionBudget.charge(size * MERGED_NODE_BYTES);
-                nodes += size;
-            } else if (event instanceof CollectionEndEvent) {
-                OpenCollection closed = open.pop();
-                long size = nodes - closed.nodesBefore();
-                closed.start().getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
-            } else if (event instanceof NodeEvent node) {
-                ExpansionBudget.charge(YAML_NODE_BYTES + YamlFlattener.tagLength(node));
-                if (node instanceof CollectionStartEvent) {
-                    open.push(new OpenCollection(node, nodes));
+            switch (event) {
+                case AliasEvent alias -> {
+                    long size = sizes.getOrDefault(alias.getAlias(), 1L);
+                    ExpansionBudget.charge(size * MERGED_NODE_BYTES);
+                    nodes += size;
                 }
-                nodes++;
+                case CollectionEndEvent _ -> {
+                    OpenCollection closed = open.pop();
+                    long size = nodes - closed.nodesBefore();
+                    closed.start().getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
+                }
+                case NodeEvent node -> {
+                    ExpansionBudget.charge(YAML_NODE_BYTES + YamlFlattener.tagLength(node));
+                    if (node instanceof CollectionStartEvent) {
+                        open.push(new OpenCollection(node, nodes));
+                    }
+                    nodes++;
+                }
+                default -> {}
             }
         }
     }

@@ -122,7 +122,7 @@ public final class SchemaValidator {
         OutputUnit error = errors.stream()
                 .filter(one -> !WRAPPER_KEYWORDS.contains(last(one.getKeywordLocation())))
                 .findFirst()
-                .orElse(errors.get(errors.size() - 1));
+                .orElse(errors.getLast());
         String path = error.getInstanceLocation().replaceFirst("^#/?", "");
         return new SyntaxFault(
                 0, 0, path, NUMBER.matcher(String.valueOf(error.getError())).replaceFirst("the number"));
@@ -180,16 +180,21 @@ public final class SchemaValidator {
     /** Converts a parsed document to Vert.x JSON types. */
     private @Nullable Object json(@Nullable Object value) {
         ExpansionBudget.charge(VALUE_BYTES);
-        if (value instanceof Map<?, ?> map) {
-            Map<String, @Nullable Object> members = new TreeMap<>();
-            map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
-            return new JsonObject(members);
-        } else if (value instanceof Iterable<?> list) {
-            List<@Nullable Object> elements = new ArrayList<>();
-            list.forEach(element -> elements.add(json(element)));
-            return new JsonArray(new MeteredList(elements));
-        }
-        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+        return switch (value) {
+            case Map<?, ?> map -> {
+                Map<String, @Nullable Object> members = new TreeMap<>();
+                map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
+                yield new JsonObject(members);
+            }
+            case Iterable<?> list -> {
+                List<@Nullable Object> elements = new ArrayList<>();
+                list.forEach(element -> elements.add(json(element)));
+                yield new JsonArray(new MeteredList(elements));
+            }
+            case null -> null;
+            case Number _, Boolean _ -> value;
+            default -> value.toString();
+        };
     }
 
     /** For {@code uniqueItems}, the library compares all elements with equal hash codes, without calling back. */

@@ -171,7 +171,7 @@ public final class SyntaxValidator {
             factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
             factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
             factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
-            // JDK 17's limits, where 0 is unlimited. JDK 25's lower defaults would reject values that are valid there.
+            // The JDK's defaults would reject ordinary values, such as one nested 101 levels deep. 0 is unlimited.
             factory.setProperty("jdk.xml.maxElementDepth", 0);
             factory.setProperty("jdk.xml.elementAttributeLimit", 10_000);
             factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
@@ -251,25 +251,28 @@ public final class SyntaxValidator {
         }
 
         private @Nullable String problem(Event event) {
-            if (event instanceof DocumentStartEvent) {
-                anchors.clear();
-            } else if (event instanceof CollectionEndEvent) {
-                ExpansionBudget.release((long) NAME_BYTES * levels.pop().names.size());
-            } else if (event instanceof NodeEvent node) {
-                ExpansionBudget.charge(YamlFlattener.tagLength(node));
-                if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
-                    return "undefined alias; define its anchor first, or quote a value that starts with *";
+            switch (event) {
+                case DocumentStartEvent _ -> anchors.clear();
+                case CollectionEndEvent _ ->
+                    ExpansionBudget.release(
+                            (long) NAME_BYTES * levels.pop().names.size());
+                case NodeEvent node -> {
+                    ExpansionBudget.charge(YamlFlattener.tagLength(node));
+                    if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
+                        return "undefined alias; define its anchor first, or quote a value that starts with *";
+                    }
+                    String twice = onNodeStart(node);
+                    if (!(node instanceof AliasEvent)) {
+                        node.getAnchor().filter(anchors::add).ifPresent(added -> ExpansionBudget.charge(NAME_BYTES));
+                    }
+                    if (node instanceof CollectionStartEvent) {
+                        levels.push(new Level(node instanceof MappingStartEvent));
+                    }
+                    return levels.size() > DEPTH_MAX
+                            ? "the document must not be nested more than " + DEPTH_MAX + " levels deep"
+                            : twice;
                 }
-                String twice = onNodeStart(node);
-                if (!(node instanceof AliasEvent)) {
-                    node.getAnchor().filter(anchors::add).ifPresent(added -> ExpansionBudget.charge(NAME_BYTES));
-                }
-                if (node instanceof CollectionStartEvent) {
-                    levels.push(new Level(node instanceof MappingStartEvent));
-                }
-                return levels.size() > DEPTH_MAX
-                        ? "the document must not be nested more than " + DEPTH_MAX + " levels deep"
-                        : twice;
+                default -> {}
             }
             return null;
         }

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
@@ -53,12 +52,11 @@ final class YamlFlattener {
      */
     private record Node(Shape shape, Tag tag, String literal, List<Node> children, int line) {
         static Node of(NodeEvent start, int line) {
-            if (start instanceof ScalarEvent scalar) {
-                return new Node(Shape.SCALAR, tagOf(scalar), scalar.getValue(), List.of(), line);
-            }
-            return start instanceof MappingStartEvent
-                    ? new Node(Shape.MAPPING, Tag.MAP, "", new ArrayList<>(), line)
-                    : new Node(Shape.SEQUENCE, Tag.SEQ, "", new ArrayList<>(), line);
+            return switch (start) {
+                case ScalarEvent scalar -> new Node(Shape.SCALAR, tagOf(scalar), scalar.getValue(), List.of(), line);
+                case MappingStartEvent _ -> new Node(Shape.MAPPING, Tag.MAP, "", new ArrayList<>(), line);
+                default -> new Node(Shape.SEQUENCE, Tag.SEQ, "", new ArrayList<>(), line);
+            };
         }
 
         Node at(int other) {
@@ -84,10 +82,11 @@ final class YamlFlattener {
 
     /** A {@code %TAG} directive adds its prefix to each tag that uses it. */
     static long tagLength(NodeEvent node) {
-        Optional<String> tag = node instanceof ScalarEvent scalar
-                ? scalar.getTag()
-                : node instanceof CollectionStartEvent start ? start.getTag() : Optional.empty();
-        return tag.orElse("").length();
+        return switch (node) {
+            case ScalarEvent scalar -> scalar.getTag().orElse("").length();
+            case CollectionStartEvent start -> start.getTag().orElse("").length();
+            default -> 0;
+        };
     }
 
     static List<Document> parse(String text) throws MalformedValueException {
@@ -116,21 +115,24 @@ final class YamlFlattener {
         Map<Anchor, Node> anchors = new HashMap<>();
         for (Event event : events(text)) {
             int line = event.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-            if (event instanceof CollectionEndEvent) {
-                open.pop();
-            } else if (event instanceof AliasEvent alias) {
-                ExpansionBudget.charge(NODE_BYTES);
-                open.element()
-                        .add(Objects.requireNonNull(anchors.get(alias.getAlias()))
-                                .at(line));
-            } else if (event instanceof NodeEvent start) {
-                ExpansionBudget.charge(NODE_BYTES + tagLength(start));
-                Node node = Node.of(start, line);
-                start.getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
-                open.element().add(node);
-                if (start instanceof CollectionStartEvent) {
-                    open.push(node.children());
+            switch (event) {
+                case CollectionEndEvent _ -> open.pop();
+                case AliasEvent alias -> {
+                    ExpansionBudget.charge(NODE_BYTES);
+                    open.element()
+                            .add(Objects.requireNonNull(anchors.get(alias.getAlias()))
+                                    .at(line));
                 }
+                case NodeEvent start -> {
+                    ExpansionBudget.charge(NODE_BYTES + tagLength(start));
+                    Node node = Node.of(start, line);
+                    start.getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
+                    open.element().add(node);
+                    if (start instanceof CollectionStartEvent) {
+                        open.push(node.children());
+                    }
+                }
+                default -> {}
             }
         }
         return open.element();

@@ -30,8 +30,8 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
 
     /**
      * A client's check of a history znode is its condition on the key's version, so only the version of a live value
-     * satisfies it. The znode version would also match a deletion that left a folder, and earlier Java clients send "any
-     * version" when a release expects version 0. If the key's znode does not exist, there is nothing to overwrite.
+     * satisfies it. The znode version would also match a deletion that left a folder, and "any version" would
+     * match every value. If the key's znode does not exist, there is nothing to overwrite.
      */
     @Override
     public @Nullable ErrorCode authorize(DataTree before, Request op, Context context) {

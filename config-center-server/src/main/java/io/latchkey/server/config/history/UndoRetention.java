@@ -19,13 +19,12 @@ public interface UndoRetention {
      *
      * @param dataBytesMax the data limit of the cluster
      */
-    static UndoRetention whileMemoryIsFree( ToLongFunction<DataTree> dataBytesMax) {
+    static UndoRetention whileMemoryIsFree(ToLongFunction<DataTree> dataBytesMax) {
         return (tree, namespace) -> {
             long limit = dataBytesMax.applyAsLong(tree);
             return tree.memoryBytes() < limit / 2
                     && tree.namespaceUse(namespace).memoryBytes()
-                            < NamespaceQuota.of(limit).memoryBytesMax(tree, namespace) / 2
-                    ;
+                            < NamespaceQuota.of(limit).memoryBytesMax(tree, namespace) / 2;
         };
     }
 }

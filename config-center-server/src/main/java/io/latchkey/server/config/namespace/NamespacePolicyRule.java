@@ -169,25 +169,41 @@ public final class NamespacePolicyRule implements WriteRule {
 
     /** Returns the path that the operation modifies, or null. */
     public static @Nullable String path(Txn op) {
-        if (op instanceof Txn.Create create) {
-            return create.path();
-        } else if (op instanceof Txn.SetData set) {
-            return set.path();
-        } else if (op instanceof Txn.SetAcl acl) {
-            return acl.path();
-        }
-        return op instanceof Txn.Delete delete ? delete.path() : null;
+        return switch (op) {
+            case Txn.Create create -> create.path();
+            case Txn.SetData set -> set.path();
+            case Txn.SetAcl set -> set.path();
+            case Txn.Delete delete -> delete.path();
+            case Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> null;
+        };
     }
 
     /** An ACL, including that of a new folder, can also hide values from clients. */
     private static boolean affectsReaders(DataTree before, Txn op) {
-        if (op instanceof Txn.Create create) {
-            return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::isWorldReadable);
-        } else if (op instanceof Txn.SetAcl set && set.path().equals(ConfigKey.ROOT)) {
-            return !set.acl().equals(Acl.OPEN); // One team's review must not prevent the repair of the shared root.
-        }
-        ZNode node = op instanceof Txn.Delete delete ? before.node(delete.path()) : null;
-        return op instanceof Txn.SetData || op instanceof Txn.SetAcl || (node != null && node.data() != null);
+        return switch (op) {
+            case Txn.Create create ->
+                create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::isWorldReadable);
+            case Txn.SetData _ -> true;
+            // One team's review must not prevent the repair of the shared root.
+            case Txn.SetAcl set ->
+                !set.path().equals(ConfigKey.ROOT) || !set.acl().equals(Acl.OPEN);
+            case Txn.Delete(String path) -> before.node(path) instanceof ZNode node && node.data() != null;
+            case Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> false;
+        };
     }
 
     private static boolean isWorldReadable(Acl acl) {

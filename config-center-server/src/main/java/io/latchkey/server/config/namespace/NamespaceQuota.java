@@ -91,14 +91,15 @@ public record NamespaceQuota(long bytesMax) {
      * qualify, because deletions write them too.
      */
     public static @Nullable String grownNamespace(Change change) {
-        boolean adds = change instanceof Change.Created
-                || change instanceof Change.AclChanged
-                || (change instanceof Change.DataChanged changed
-                        && changed.node().data() != null);
-        if (!adds || !(change instanceof Change.OfNode node)) {
+        String path = switch (change) {
+            case Change.Created created -> created.path();
+            case Change.AclChanged changed -> changed.path();
+            case Change.DataChanged changed -> changed.node().data() == null ? null : changed.path();
+            case Change.Deleted _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> null;
+        };
+        if (path == null) {
             return null;
         }
-        String path = node.path();
         ConfigKey key = ConfigKey.fromPath(path);
         if (key != null) {
             return key.namespace();

@@ -41,21 +41,26 @@ public final class PointInTimeView {
     /** @throws ConfigWriteException if the moment is in the future or can no longer be resolved */
     public static PointInTimeView of(ConfigTree config, String namespace, PointInTime moment) {
         ReleaseStore releases = ReleaseStore.of(config.tree(), namespace);
-        if (moment instanceof PointInTime.AtZxid at) {
-            if (at.zxid() > config.tree().zxid()) {
-                throw new ConfigWriteException(
-                        ConfigFailureReason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
+        return switch (moment) {
+            case PointInTime.AtZxid(long zxid) -> {
+                if (zxid > config.tree().zxid()) {
+                    throw new ConfigWriteException(
+                            ConfigFailureReason.NO_SUCH_VERSION, "transaction " + zxid + " does not exist yet");
+                }
+                yield new PointInTimeView(config, namespace, zxid, Long.MAX_VALUE, zxid);
             }
-            return new PointInTimeView(config, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
-        } else if (moment instanceof PointInTime.AtTime at) {
-            Release last = releases.get(releases.at(at.timeMs()));
-            ZNode history = config.tree().node(ConfigKey.historyPath(namespace));
-            long begun = history != null && history.ctime() <= at.timeMs() ? history.czxid() : 0;
-            return new PointInTimeView(
-                    config, namespace, Long.MAX_VALUE, at.timeMs(), last == null ? begun : last.zxid());
-        }
-        Release release = find(releases, namespace, ((PointInTime.AtRelease) moment).number());
-        return new PointInTimeView(config, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
+            case PointInTime.AtTime(long timeMs) -> {
+                Release last = releases.get(releases.at(timeMs));
+                ZNode history = config.tree().node(ConfigKey.historyPath(namespace));
+                long begun = history != null && history.ctime() <= timeMs ? history.czxid() : 0;
+                yield new PointInTimeView(
+                        config, namespace, Long.MAX_VALUE, timeMs, last == null ? begun : last.zxid());
+            }
+            case PointInTime.AtRelease(int number) -> {
+                long zxid = find(releases, namespace, number).zxid();
+                yield new PointInTimeView(config, namespace, zxid, Long.MAX_VALUE, zxid);
+            }
+        };
     }
 
     /** @throws ConfigWriteException if the release never existed or is no longer retained */

@@ -73,7 +73,7 @@ public final class KeySearch {
             return hasAllParts(stripSeparators(lower), nested) ? matchProperties(entry, format.get(), nested) : null;
         }
         // Case conversion changes the length of a few letters. The line is only for display and need not be exact.
-        Match found = found(entry, value, Math.min(Math.max(0, first), value.length()));
+        Match found = found(entry, value, Math.clamp(first, 0, value.length()));
         return first < 0 ? new Match(entry, 0, found.text()) : found;
     }
 

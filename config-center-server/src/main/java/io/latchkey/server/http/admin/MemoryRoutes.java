@@ -95,8 +95,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
         });
     }
 
-    private JsonArray namespaces(
-            DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
+    private JsonArray namespaces(DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
         JsonArray listed = new JsonArray();
         tree.namespaceUses().keySet().stream()
                 .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))

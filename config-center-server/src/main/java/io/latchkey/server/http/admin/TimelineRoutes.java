@@ -87,9 +87,7 @@ public final class TimelineRoutes {
                 List<ClusterEvents.ReportedEvent> servers = history.events().newest();
                 servers.stream().limit(limit).forEach(notified -> events.add(json(notified)));
                 if (!servers.isEmpty()) {
-                    response.put(
-                            "serversSinceMs",
-                            servers.get(servers.size() - 1).event().timeMs());
+                    response.put("serversSinceMs", servers.getLast().event().timeMs());
                 }
             }
             ForcedReleases.newest(tree, limit).stream()

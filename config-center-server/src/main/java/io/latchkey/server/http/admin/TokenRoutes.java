@@ -75,7 +75,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     private void list(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
         boolean neverExpires = request.isTrue(RequestedLifetime.NEVER);
-        boolean orphaned = request.isTrue(ORPHANED) ;
+        boolean orphaned = request.isTrue(ORPHANED);
         int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !orphaned && unusedDays == 0;
         loop.readInBackground(request, tree -> {

@@ -243,8 +243,8 @@ public record GrayRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
         }
         if (body.containsKey(INSTANCES)) {
-BodyFields.texts(body, INSTANCES); // Rejects other types.
-}
+            BodyFields.texts(body, INSTANCES); // Rejects other types.
+        }
         BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
         JsonObject labels = body.getJsonObject(LABELS, new JsonObject());
         if (labels.size() > RULES_MAX

@@ -90,8 +90,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
                     .put(RELEASES, report.releases())
                     .put("changed", report.changed())
                     .put("memoryBytes", report.memoryBytes())
-                    .put("irreversible", ApiJson.array(report.irreversible(), diagnostics::render))
-                    );
+                    .put("irreversible", ApiJson.array(report.irreversible(), diagnostics::render)));
         } catch (ConfigWriteException e) {
             throw diagnostics.render(e);
         }

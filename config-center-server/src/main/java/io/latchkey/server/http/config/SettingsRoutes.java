@@ -102,9 +102,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             return plan == null ? json : json.put(INHERITED_PLAN, plan.copy());
         }
         String warning = overlayWarning(request, config.tree());
-        return warning == null 
-                ? json
-                : json.put(ROLLOUT_WARNING, warning);
+        return warning == null ? json : json.put(ROLLOUT_WARNING, warning);
     }
 
     private static String visibleName(ApiRequest request, String namespace) {
@@ -186,7 +184,6 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
                 replacesPlan ? plan : now.plan(),
                 required == null ? now.required() : required,
                 overlays == null ? now.overlays() : overlays);
-
     }
 
     private static @Nullable Boolean optionalBoolean(JsonObject body, String field) {

@@ -69,7 +69,7 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
     Future<Boolean> bind(Session session) {
         SessionBinding binding = binding(session, loop.view().tree());
         boolean needed = binding == null
-                ? caller.isAuthenticated() 
+                ? caller.isAuthenticated()
                 : binding.credentials().stream().anyMatch(caller.authentication()::supersedes);
         if (!needed) {
             return Future.succeededFuture(true);
@@ -131,8 +131,10 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
      * entry can follow the client's crash.
      */
     Future<Committed> submit(Session session, Request request) {
-        return request instanceof Request.Delete || !isRevoked(session, loop.view().tree())
-? submit(session, request, 0) : Future.failedFuture(ProblemException.leaseGone());
+        return request instanceof Request.Delete
+                        || !isRevoked(session, loop.view().tree())
+                ? submit(session, request, 0)
+                : Future.failedFuture(ProblemException.leaseGone());
     }
 
     private Future<Committed> submit(Session session, Request request, int moves) {

@@ -210,7 +210,7 @@ public final class PendingLockRequest {
                 throw rejection(failed.why(), committed.tree());
             }
             if (committed.result() instanceof Result.Multi multi
-                    && multi.ops().get(multi.ops().size() - 1) instanceof Result.Created entry) {
+                    && multi.ops().getLast() instanceof Result.Created entry) {
                 return Future.succeededFuture(
                         new QueueEntry(entry.path(), entry.stat().version()));
             }

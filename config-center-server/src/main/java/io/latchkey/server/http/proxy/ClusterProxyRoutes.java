@@ -201,7 +201,7 @@ public final class ClusterProxyRoutes {
             }
             String token = requested.getHeader(TOKEN);
             Cookie session = requested.getCookie(cookie());
-            Cookie owner = requested.getCookie(userCookie()); 
+            Cookie owner = requested.getCookie(userCookie());
             if (token != null) {
                 options.putHeader("Authorization", "Bearer " + token);
             } else if (session != null && owner != null && owner.getValue().equals(user)) {

@@ -34,11 +34,7 @@ public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
 
     @Override
     public ConfigWrite publication(DraftWrite.Publish publish, ConfigWrite withoutPlan, boolean byDefaultPlan) {
-        return new DraftRollout(
-                publish,
-                withoutPlan,
-                byDefaultPlan,
-                loop.wallClockMs());
+        return new DraftRollout(publish, withoutPlan, byDefaultPlan, loop.wallClockMs());
     }
 
     @Override

@@ -84,7 +84,7 @@ final class RolloutPlanParser {
         List<RolloutStep> steps = new ArrayList<>();
         for (String text : texts) {
             RolloutStep step = RolloutStep.parse(text);
-            if (step.isGate() && (steps.isEmpty() || steps.get(steps.size() - 1).isGate())) {
+            if (step.isGate() && (steps.isEmpty() || steps.getLast().isGate())) {
                 throw new IllegalArgumentException(
                         "a gate must follow a step that selects instances, as in 1,gate,all");
             }

@@ -132,8 +132,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
         JsonObject body = request.json(OF_START);
         List<KeyWrite> edits = ReleaseBody.edits(namespace, body);
         RolloutPlan plan = requestedPlan(loop, namespace, body);
-        ConfigWrite start = new RolloutWrite.Create(
-                namespace, edits, plan, loop.wallClockMs());
+        ConfigWrite start = new RolloutWrite.Create(namespace, edits, plan, loop.wallClockMs());
         int replaced = body.containsKey(REPLACES) ? BodyFields.number(body, REPLACES, 1, Integer.MAX_VALUE, 0) : 0;
         ConfigWrite write = ReleaseBody.fenced(replaced == 0 ? start : new RolloutReplacement(start, replaced), body);
         if (!BodyFields.isTrue(body, ReleaseBody.DRY_RUN)) {
@@ -175,11 +174,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
         create(
                 request,
                 body,
-                new RolloutRetry(
-                        request.namespace(),
-                        number,
-                        BodyFields.isTrue(body, OVERWRITE),
-                        loop.wallClockMs()));
+                new RolloutRetry(request.namespace(), number, BodyFields.isTrue(body, OVERWRITE), loop.wallClockMs()));
     }
 
     private void create(ApiRequest request, JsonObject body, ConfigWrite write) {
@@ -195,11 +190,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
         int number = request.number("number", "the rollout number");
         JsonObject body = request.json(action == UserAction.PROMOTE ? OF_PROMOTE : OF_CONTROL);
         ConfigWrite write = new RolloutWrite.Control(
-                request.namespace(),
-                number,
-                action,
-                BodyFields.expectedVersion(body),
-                loop.wallClockMs());
+                request.namespace(), number, action, BodyFields.expectedVersion(body), loop.wallClockMs());
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,

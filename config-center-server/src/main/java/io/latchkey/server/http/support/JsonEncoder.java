@@ -42,53 +42,58 @@ public final class JsonEncoder {
     }
 
     private static @Nullable Object unwrap(@Nullable Object json) {
-        return json instanceof JsonObject object
-                ? object.getMap()
-                : json instanceof JsonArray array ? array.getList() : json;
+        return switch (json) {
+            case JsonObject object -> object.getMap();
+            case JsonArray array -> array.getList();
+            case null, default -> json;
+        };
     }
 
     private static void write(@Nullable Object json, JsonGenerator generator) throws IOException {
         Object value = unwrap(json);
-        if (value instanceof Map<?, ?> members) {
-            generator.writeStartObject();
-            for (Map.Entry<?, ?> member : members.entrySet()) {
-                generator.writeFieldName(String.valueOf(member.getKey()));
-                write(member.getValue(), generator);
+        switch (value) {
+            case Map<?, ?> members -> {
+                generator.writeStartObject();
+                for (Map.Entry<?, ?> member : members.entrySet()) {
+                    generator.writeFieldName(String.valueOf(member.getKey()));
+                    write(member.getValue(), generator);
+                }
+                generator.writeEndObject();
             }
-            generator.writeEndObject();
-        } else if (value instanceof List<?> elements) {
-            generator.writeStartArray();
-            for (Object element : elements) {
-                write(element, generator);
+            case List<?> elements -> {
+                generator.writeStartArray();
+                for (Object element : elements) {
+                    write(element, generator);
+                }
+                generator.writeEndArray();
             }
-            generator.writeEndArray();
-        } else if (value instanceof String text) {
-            generator.writeString(text);
-        } else if (value instanceof Integer || value instanceof Long) {
-            generator.writeNumber(((Number) value).longValue());
-        } else {
-            generator.writeRawValue(Json.encode(value));
+            case String text -> generator.writeString(text);
+            case Integer number -> generator.writeNumber(number);
+            case Long number -> generator.writeNumber(number);
+            case null, default -> generator.writeRawValue(Json.encode(value));
         }
     }
 
     /** Returns an upper bound for the encoded length. A control character takes six bytes. */
     public static long length(@Nullable Object json) {
-        Object value = unwrap(json);
         long length = 2;
-        if (value instanceof Map<?, ?> members) {
-            for (Map.Entry<?, ?> member : members.entrySet()) {
-                length += length(member.getKey()) + length(member.getValue()) + 2;
+        switch (unwrap(json)) {
+            case Map<?, ?> members -> {
+                for (Map.Entry<?, ?> member : members.entrySet()) {
+                    length += length(member.getKey()) + length(member.getValue()) + 2;
+                }
             }
-        } else if (value instanceof List<?> elements) {
-            for (Object element : elements) {
-                length += length(element) + 1;
+            case List<?> elements -> {
+                for (Object element : elements) {
+                    length += length(element) + 1;
+                }
             }
-        } else if (value instanceof String text) {
-            for (int i = 0; i < text.length(); i++) {
-                length += escapedLength(text.charAt(i));
+            case String text -> {
+                for (int i = 0; i < text.length(); i++) {
+                    length += escapedLength(text.charAt(i));
+                }
             }
-        } else {
-            return SCALAR_LENGTH_MAX;
+            case null, default -> length = SCALAR_LENGTH_MAX;
         }
         return length;
     }
@@ -102,12 +107,15 @@ public final class JsonEncoder {
 
     /** Estimates the heap that the values use before they are encoded. The names are usually constants. */
     static long heapBytes(@Nullable Object json) {
-        Object value = unwrap(json);
-        Iterable<?> children =
-                value instanceof Map<?, ?> members ? members.values() : value instanceof List<?> list ? list : null;
-        if (children == null) {
-            return value instanceof String text ? ExpansionBudget.bytes(text) : 0;
-        }
+        return switch (unwrap(json)) {
+            case Map<?, ?> members -> collectionBytes(members.values());
+            case List<?> elements -> collectionBytes(elements);
+            case String text -> ExpansionBudget.bytes(text);
+            case null, default -> 0;
+        };
+    }
+
+    private static long collectionBytes(Iterable<?> children) {
         long bytes = COLLECTION_BYTES;
         for (Object child : children) {
             bytes += MEMBER_BYTES + heapBytes(child);

@@ -55,42 +55,33 @@ public final class ProblemException extends RuntimeException {
      * @param writing whether the request may have changed something
      */
     public static ProblemException of(Throwable failure, boolean writing) {
-        if (failure instanceof ProblemException rejection) {
-            return rejection;
-        } else if (failure instanceof ConfigWriteException rejection) {
-            return of(rejection);
-        } else if (failure instanceof AccessChangeException rejection) {
-            String detail = String.valueOf(rejection.getMessage());
-            return rejection.isMissing() ? notFound(detail) : conflict(detail);
-        } else if (failure instanceof ForcedReleases.NoSuchEntryException gone) {
-            return notFound(String.valueOf(gone.getMessage()));
-        } else if (failure instanceof ForcedReleases.NotWaitingException holding) {
-            return conflict(String.valueOf(holding.getMessage()));
-        } else if (failure instanceof NotServingException notServing) {
-            return notServing.outcomeUnknown() && writing ? outcomeUnknown() : notServing();
-        } else if (failure instanceof ReadOnlyException) {
-            return of(
-                    503,
-                    "read-only",
-                    "Server is read-only",
-                    "the disk is nearly full; nothing was changed. Free disk space, or use another server");
-        } else if (failure instanceof OverloadedException) {
-            return overloaded(failure.getMessage() + "; nothing was changed, so retry later");
-        } else if (failure instanceof ExpansionBudget.ExceededException) {
-            return overloaded(String.valueOf(failure.getMessage()));
-        } else if (failure instanceof TimeoutException) {
-            return writing
-                    ? outcomeUnknown()
-                    : of(
-                            504,
-                            "no-answer",
-                            "Request timed out",
-                            "the cluster did not confirm the request in time; retry");
-        } else if (failure instanceof HttpException http && http.getStatusCode() < 500) {
-            return ofStatus(http.getStatusCode());
-        }
-        log.error("failed to handle a request", failure);
-        return of(500, "internal", "Internal server error", "see the server log for details");
+        return switch (failure) {
+            case ProblemException rejection -> rejection;
+            case ConfigWriteException rejection -> of(rejection);
+            case AccessChangeException rejection
+            when rejection.isMissing() -> notFound(String.valueOf(failure.getMessage()));
+            case ForcedReleases.NoSuchEntryException _ -> notFound(String.valueOf(failure.getMessage()));
+            case AccessChangeException _, ForcedReleases.NotWaitingException _ ->
+                conflict(String.valueOf(failure.getMessage()));
+            case NotServingException notServing ->
+                notServing.outcomeUnknown() && writing ? outcomeUnknown() : notServing();
+            case ReadOnlyException _ ->
+                of(
+                        503,
+                        "read-only",
+                        "Server is read-only",
+                        "the disk is nearly full; nothing was changed. Free disk space, or use another server");
+            case OverloadedException _ -> overloaded(failure.getMessage() + "; nothing was changed, so retry later");
+            case ExpansionBudget.ExceededException _ -> overloaded(String.valueOf(failure.getMessage()));
+            case TimeoutException _ when writing -> outcomeUnknown();
+            case TimeoutException _ ->
+                of(504, "no-answer", "Request timed out", "the cluster did not confirm the request in time; retry");
+            case HttpException http when http.getStatusCode() < 500 -> ofStatus(http.getStatusCode());
+            case null, default -> {
+                log.error("failed to handle a request", failure);
+                yield of(500, "internal", "Internal server error", "see the server log for details");
+            }
+        };
     }
 
     private static ProblemException of(ConfigWriteException rejection) {

@@ -119,7 +119,7 @@ public final class RequestLimiter {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = visit.slot;
         if (usage.draining) {
-            if (request.version() == HttpVersion.HTTP_2) { // At GOAWAY, Java 17's client fails its open streams.
+            if (request.version() == HttpVersion.HTTP_2) { // Some clients fail their open streams at GOAWAY.
                 Responses.fail(context, ProblemException.stopping());
                 return;
             }

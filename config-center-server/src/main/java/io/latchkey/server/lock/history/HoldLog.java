@@ -55,7 +55,7 @@ public final class HoldLog {
      * @param writer runs blocking tasks one at a time, in order
      */
     public static HoldLog open(Path directory, long volumeBytes, BooleanSupplier diskLow, Executor writer) {
-        long bytesMax = Math.max(BYTES_MIN, Math.min(DISK_BYTES_MAX, volumeBytes / VOLUME_DIVISOR));
+        long bytesMax = Math.clamp(volumeBytes / VOLUME_DIVISOR, BYTES_MIN, DISK_BYTES_MAX);
         return new HoldLog(new DiskHistoryFiles(directory, diskLow), bytesMax, writer);
     }
 

@@ -49,11 +49,7 @@ public final class AdminBootstrap {
      * @param view a dedicated view, which is detached at the end
      * @param hashing returns the hash to store for a password
      */
-    public AdminBootstrap(
-            Vertx vertx,
-            LocalTreeView view,
-            Account account,
-            Function<String, Future<String>> hashing) {
+    public AdminBootstrap(Vertx vertx, LocalTreeView view, Account account, Function<String, Future<String>> hashing) {
         this.vertx = vertx;
         this.view = view;
         this.account = account;
@@ -81,7 +77,7 @@ public final class AdminBootstrap {
             result.tryComplete();
             return;
         } else if (!view.state().serving()) {
- retry("this server has no leader");
+            retry("this server has no leader");
             return;
         }
         if (hash == null) {

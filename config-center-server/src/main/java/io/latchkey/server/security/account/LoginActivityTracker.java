@@ -30,6 +30,7 @@ public final class LoginActivityTracker {
         this.view = view;
         this.idles = idleMs > 0;
         reported = Caffeine.newBuilder()
+                .executor(Runnable::run)
                 .maximumSize(REPORTED_MAX)
                 .expireAfterWrite(Math.max(1, idleMs / REPORTS_PER_TIMEOUT), TimeUnit.MILLISECONDS)
                 .build();

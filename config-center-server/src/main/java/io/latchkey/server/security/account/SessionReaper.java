@@ -105,7 +105,7 @@ public final class SessionReaper implements LoopObserver {
         view.catchUp();
         DataTree tree = view.tree();
         AccessPolicy policy = access.of(tree);
-        if (!view.state().serving() || !view.state().leading() || policy.isOpen() ) {
+        if (!view.state().serving() || !view.state().leading() || policy.isOpen()) {
             reset();
             return;
         }

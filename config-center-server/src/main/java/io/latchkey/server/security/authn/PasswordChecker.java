@@ -53,16 +53,22 @@ public final class PasswordChecker {
     private final TokenUsageTracker tokens = new TokenUsageTracker();
     private final TokenRejections tokenRejections = new TokenRejections();
     private final LongAdder permissionDenials = new LongAdder();
-    private final Cache<String, String> verifiedCache =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+    private final Cache<String, String> verifiedCache = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(CACHE_SIZE_MAX)
+            .build();
 
     /** The stored hash that a password did not match. Per address, so that timing does not reveal other clients' attempts. */
-    private final Cache<String, String> rejectedCache =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+    private final Cache<String, String> rejectedCache = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(CACHE_SIZE_MAX)
+            .build();
 
     /** The stored hash that a password matched, per address. */
-    private final Cache<String, String> acceptedCache =
-            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+    private final Cache<String, String> acceptedCache = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumSize(CACHE_SIZE_MAX)
+            .build();
 
     private final RecentSaslSecrets saslSecrets = new RecentSaslSecrets();
 
@@ -296,8 +302,10 @@ public final class PasswordChecker {
 
         private record Failures(int count, long lastMs) {}
 
-        private final Cache<String, Failures> failures =
-                Caffeine.newBuilder().maximumSize(ENTRIES_MAX).build();
+        private final Cache<String, Failures> failures = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .maximumSize(ENTRIES_MAX)
+                .build();
 
         /** Returns how long the address must wait before retrying the account, or 0. */
         public long waitMs(String user, String address, long nowMs) {

@@ -15,7 +15,7 @@ public final class RecentSaslSecrets {
     private static final int USERS_MAX = 10_000;
 
     private final Cache<String, List<String>> secrets =
-            Caffeine.newBuilder().maximumSize(USERS_MAX).build();
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(USERS_MAX).build();
 
     RecentSaslSecrets() {}
 

@@ -77,7 +77,7 @@ public final class NodeVisibilityFilter {
         List<ZNode> left = new ArrayList<>(List.of(top));
         int count = 0;
         while (!left.isEmpty()) {
-            ZNode at = left.remove(left.size() - 1);
+            ZNode at = left.removeLast();
             count += at.childCount();
             at.forEachParent(left::add);
         }

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param required whether requests are rejected until the client has authenticated
  * @param sasl the SASL accounts, in addition to regular users
  */
-public record ClientAuthPolicy(
-        @Nullable PasswordChecker passwords, boolean required, SaslUsers sasl) {
+public record ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required, SaslUsers sasl) {
     /** Authentication is neither required nor possible. */
     public static final ClientAuthPolicy NONE = new ClientAuthPolicy(null, false);
 

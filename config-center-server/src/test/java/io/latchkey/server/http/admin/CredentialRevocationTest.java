@@ -316,8 +316,12 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
             standalone.flushRecords();
         }
         put(USERS + "zed", new JsonObject().put("disabled", true), admin);
-        assertThat(json(get(TOKENS + "?orphaned=true", admin)).encode()).contains(left.getString("id")).doesNotContain(used.getString("id"));
-assertThat(get(TOKENS + "?makerGone=true", admin).statusCode()).as("an unknown filter must not list every token").isEqualTo(400);
+        assertThat(json(get(TOKENS + "?orphaned=true", admin)).encode())
+                .contains(left.getString("id"))
+                .doesNotContain(used.getString("id"));
+        assertThat(get(TOKENS + "?makerGone=true", admin).statusCode())
+                .as("an unknown filter must not list every token")
+                .isEqualTo(400);
         assertThat(json(get(TOKENS + "?unusedDays=90", admin)).getJsonArray("tokens"))
                 .as("usage tracking started today")
                 .isEmpty();

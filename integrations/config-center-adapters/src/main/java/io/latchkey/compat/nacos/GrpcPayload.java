@@ -84,7 +84,7 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
 
     private static ByteString last(ByteString message, int field) throws IOException {
         List<ByteString> all = all(message, field);
-        return all.isEmpty() ? ByteString.EMPTY : all.get(all.size() - 1);
+        return all.isEmpty() ? ByteString.EMPTY : all.getLast();
     }
 
     /** Returns the values of a length-delimited field, and skips other fields without allocating. */

@@ -298,7 +298,7 @@ public final class NacosAdapter implements CompatAdapter {
     private static long waitMs(@Nullable String header) {
         return header == null || !header.matches("\\d{1,8}")
                 ? 0
-                : Math.min(ConfigContentService.POLL_MS_MAX, Math.max(0, Integer.parseInt(header) - TIMEOUT_MARGIN_MS));
+                : Math.clamp(Integer.parseInt(header) - TIMEOUT_MARGIN_MS, 0, ConfigContentService.POLL_MS_MAX);
     }
 
     /** Returns the keys for which the client has a different value, in the response format. */

@@ -155,9 +155,7 @@ record NacosListResponses(ConfigContentService contents) {
                 .put("md5", contents.md5(value))
                 .put(
                         "createTime",
-                        history.isEmpty()
-                                ? changed
-                                : history.get(history.size() - 1).timeMs())
+                        history.isEmpty() ? changed : history.getLast().timeMs())
                 .put("modifyTime", changed)
                 .put("createUser", live == null ? "" : live.newest().author())
                 .put("createIp", requester.address())

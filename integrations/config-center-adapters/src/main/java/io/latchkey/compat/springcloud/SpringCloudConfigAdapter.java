@@ -335,7 +335,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
          * state, so the time is measured from the previous response and the second does not wait again.
          */
         long waitMs(long nowMs) {
-            return Math.min(HOLD_MS, Math.max(0, issuedMs + HOLD_MS - nowMs));
+            return Math.clamp(issuedMs + HOLD_MS - nowMs, 0, HOLD_MS);
         }
 
         @Override
@@ -386,8 +386,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             for (String profile : profiles) {
                 applications().forEach(application -> namespaces.add(application + "-" + profile));
             }
-            Collections.reverse(namespaces);
-            return namespaces;
+            return namespaces.reversed();
         }
 
         /**
