@@ -78,8 +78,12 @@ class LargeZnodesTest {
     void large_znodes_survive_restarts_and_disk_loss() throws Exception {
         new Random(1).nextBytes(large);
         try (EmbeddedNodes nodes = EmbeddedNodes.three().withoutPeerSecret()) {
-            start(nodes, 1, "1", REQUEST_BYTES);
-            start(nodes, 2, "2", REQUEST_BYTES);
+            for (int id = 1; id <= 3; id++) {
+                start(nodes, id, Integer.toString(id), REQUEST_BYTES);
+            }
+            nodes.awaitAll();
+            nodes.stop(3);
+            nodes.awaitLeader();
             start(nodes, 3, "3", 1 << 20); // A follower replicates regardless of its own limit.
             nodes.awaitAll();
             try (ZooKeeper first = nodes.connect(1);

@@ -59,7 +59,13 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
                 .contains("HTTPOnly", "SameSite=Strict", "Max-Age=")
                 .as("without Path, browsers send the cookie only under this cluster's prefix")
                 .doesNotContain("Path=");
-        return cookie.substring(0, cookie.indexOf(';'));
+        return cookies(signIn);
+    }
+
+    private static String cookies(HttpResponse<String> signIn) {
+        return signIn.headers().allValues("Set-Cookie").stream()
+                .map(cookie -> cookie.substring(0, cookie.indexOf(';')))
+                .collect(Collectors.joining("; "));
     }
 
     @Test
@@ -111,16 +117,22 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
                 .headers("Content-Type", "application/json", "Authorization", uma)
                 .PUT(body));
         JsonObject ann = new JsonObject().put("user", "ann").put("password", PASSWORD);
-        String cookies =
-                home.post(REMOTE + "sign-in", ann, "Authorization", uma).headers().allValues("Set-Cookie").stream()
-                        .map(cookie -> cookie.substring(0, cookie.indexOf(';')))
-                        .collect(Collectors.joining("; "));
+        String cookies = cookies(home.post(REMOTE + "sign-in", ann, "Authorization", uma));
         Function<String, HttpResponse<String>> readAs = authorization -> home.send(
                 home.request(REMOTE + "namespaces").headers("Cookie", cookies, "Authorization", authorization));
 
         assertThat(readAs.apply(uma).statusCode()).isEqualTo(200);
         assertThat(json(readAs.apply(basic("val", PASSWORD))).getString("type"))
                 .isEqualTo("urn:latchkey:problem:sign-in-there");
+    }
+
+    @Test
+    void remote_session_without_its_owner_is_not_used() {
+        String cookies = signedIn("ann");
+        String session = cookies.substring(0, cookies.indexOf(';'));
+
+        assertThat(getLocal(REMOTE + "namespaces", "Cookie", session).statusCode())
+                .isEqualTo(401);
     }
 
     @Test
