@@ -68,8 +68,9 @@
 
     <!-- Vert.x 5.2.4 lacks vertx-grpc-server, and 5.2.5 vertx-web. -->
     <vertx.version>5.2.3</vertx.version>
-    <!-- Newer than this Vert.x release requires. -->
+    <!-- Both are newer than this Vert.x release requires. -->
     <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <caffeine.version>3.3.1</caffeine.version>
     <!-- The server's version. The libraries compile against older ones. -->
@@ -138,6 +139,25 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <!-- Vert.x depends on both Jackson 2 and 3, and uses 3 only if 2 is absent. -->
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
