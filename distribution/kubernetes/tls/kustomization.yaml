@@ -24,7 +24,7 @@ patches:
                 env:
                   - {name: LATCHKEY_PEERS_TLS_CERTIFICATE, value: /etc/latchkey/tls/tls.crt}
                   - {name: LATCHKEY_PEERS_TLS_KEY, value: /etc/latchkey/tls/tls.key}
-                  - {name: LATCHKEY_PEERS_TLS_AUTHORITY, value: /etc/latchkey/tls/ca.crt}
+                  - {name: LATCHKEY_PEERS_TLS_CA, value: /etc/latchkey/tls/ca.crt}
                   - {name: LATCHKEY_CLIENT_TLS_PORT, value: "2281"}
                   # to accept only TLS clients: {name: LATCHKEY_CLIENT_PORT, value: none}
                   - {name: LATCHKEY_HTTP_TLS_CERTIFICATE, value: /etc/latchkey/tls/tls.crt}

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
         })
 final class PushCommand extends MeasuringCommand {
     private static final int SERVERS = 3;
-    private static final List<String> ADAPTERS = List.of("--http-enabled", "true", "--http-clients-of", "nacos,apollo");
+    private static final List<String> ADAPTERS = List.of("--http-enabled", "true", "--http-adapters", "nacos,apollo");
 
     @Mixin
     private final RoundOptions options = new RoundOptions();

@@ -1,5 +1,7 @@
 package io.latchkey.cli;
 
+import io.latchkey.server.settings.SimilarSettings;
+import io.latchkey.server.settings.Setting;
 import io.latchkey.cli.access.AccessCommand;
 import io.latchkey.cli.access.AuditCommand;
 import io.latchkey.cli.access.LoginCommand;
@@ -427,7 +429,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
             String word = e.getUnmatched().get(0).replaceFirst("^(--[^=]+)=.*", "$1");
             CommandSpec spec = command.getCommandSpec();
             if (e.isUnknownOption()) {
-                // Skip single-letter options, which are all close to each other, and hidden ones such as aliases.
+                // Skip single-letter options, which are all close to each other, and hidden ones.
                 Set<String> options = spec.optionsMap().keySet().stream()
                         .filter(option -> option.length() > 2 && word.length() > 2)
                         .filter(option -> !spec.findOption(option).hidden())
@@ -435,7 +437,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
                 return "unknown option " + word
                         + (has(spec, "COMMAND")
                                 ? "; to pass it to COMMAND, write -- before COMMAND"
-                                : suggestions(options, word));
+                                : suggestions(spec, options, word));
             }
             if (command.getParent() == null && word.equals("unlock")) {
                 return "unknown command 'unlock': a lock is released when its holder exits; to force-release it, run:"
@@ -449,15 +451,18 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         }
 
         /** Suggests options, including all that match if the first part of a long name was omitted. */
-        private static String suggestions(Set<String> options, String word) {
+        private static String suggestions(CommandSpec spec, Set<String> options, String word) {
             String end = word.replaceFirst("^-+", "-");
             List<String> longer = options.stream()
                     .filter(option -> end.length() > 2 && option.endsWith(end))
                     .sorted()
                     .toList();
-            return longer.isEmpty()
-                    ? NameSuggester.suggest(options, word)
-                    : "; did you mean " + String.join(", ", longer) + "?";
+            if (!longer.isEmpty()) {
+                return "; did you mean " + String.join(", ", longer) + "?";
+            }
+            boolean hasSettings = spec.userObject() instanceof ServerCommand || spec.userObject() instanceof ConfigCommand;
+            String setting = hasSettings ? SimilarSettings.suggest(word, Setting::flag) : "";
+            return setting.isEmpty() ? NameSuggester.suggest(options, word) : setting;
         }
 
         private static boolean has(CommandSpec spec, String parameter) {

@@ -32,10 +32,21 @@ public record CliRun(int exitCode, String out, String err) {
     }
 
     public static CliRun withInput(byte[] input, String... arguments) {
+        return run(commandLine(new ByteArrayInputStream(input), arguments), arguments);
+    }
+
+    /** Runs a command with these environment variables, and without input. */
+    public static CliRun withEnvironment(Map<String, String> environment, String... arguments) {
+        ProcessContext context = new ProcessContext(
+                environment, "", Path.of("").toAbsolutePath(), InputStream.nullInputStream(), List::of, action -> {});
+        return run(LatchkeyCommand.commandLine(context, arguments), arguments);
+    }
+
+    private static CliRun run(CommandLine root, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = LatchkeyCommand.execute(
-                commandLine(new ByteArrayInputStream(input), arguments)
+                root
                         .setOut(new PrintWriter(out, true))
                         .setErr(new PrintWriter(err, true)),
                 arguments);

@@ -353,10 +353,10 @@ class LatchkeyCommandTest {
                     .isEqualTo(
                             "latchkey dev: port " + port + " is already in use; choose another with --client-port\n");
         }
-        assertThat(run("dev", "--nodes", "9").err())
+        assertThat(run("dev", "--servers", "9").err())
                 .isEqualTo("latchkey dev: --servers must be between 1 and 7, but is 9\n");
-        assertThat(run("dev", "--client-port", "65535", "--nodes", "3").err()).contains("--client-port must be a port");
-        assertThat(run("dev", "--client-port", "3000", "--http-port", "3001", "--nodes", "3")
+        assertThat(run("dev", "--client-port", "65535", "--servers", "3").err()).contains("--client-port must be a port");
+        assertThat(run("dev", "--client-port", "3000", "--http-port", "3001", "--servers", "3")
                         .err())
                 .contains("overlap");
         Path file = Files.writeString(dir.resolve("file"), "no directory");

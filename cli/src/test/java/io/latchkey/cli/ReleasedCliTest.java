@@ -37,7 +37,6 @@ class ReleasedCliTest {
         ApiBaseline.check(
                 "settings",
                 Settings.ALL.stream()
-                        .flatMap(setting -> setting.spellings().stream())
                         .map(Setting::name)
                         .toList());
     }
@@ -55,7 +54,7 @@ class ReleasedCliTest {
         SortedSet<String> lines = new TreeSet<>();
         try (EmbeddedServer server = new EmbeddedServer(dir)) {
             server.runOk("put", "limited/key", "value");
-            server.runOk("namespace", "limited", "--nodes", "100");
+            server.runOk("namespace", "limited", "--keys", "100");
             get(server, "/metrics").lines().forEach(line -> {
                 String[] words = line.split(" ");
                 if (line.startsWith("# TYPE")) {

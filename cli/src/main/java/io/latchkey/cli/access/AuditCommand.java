@@ -60,11 +60,6 @@ public final class AuditCommand extends AdminCommand {
             description = "Filter by user, or by 'token ID' for an access token or a login.")
     private @Nullable String principal;
 
-    @Option(names = "--who", paramLabel = "NAME", hidden = true)
-    void setDeprecatedActor(String actor) {
-        principal = actor;
-    }
-
     @Option(
             names = "--limit",
             paramLabel = "N",

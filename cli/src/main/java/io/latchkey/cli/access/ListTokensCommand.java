@@ -27,9 +27,6 @@ final class ListTokensCommand extends AdminCommand {
     @Option(names = "--non-expiring", description = "Show tokens that never expire.")
     private boolean nonExpiring;
 
-    @Option(names = "--without-end", hidden = true)
-    private boolean deprecatedNonExpiring;
-
     @Option(
             names = "--unused",
             paramLabel = "TIME",
@@ -43,9 +40,6 @@ final class ListTokensCommand extends AdminCommand {
                     "Show tokens whose creator was deleted or disabled, or has not signed in with the identity provider"
                             + " for 90 days.")
     private boolean orphaned;
-
-    @Option(names = "--maker-gone", hidden = true)
-    private boolean deprecatedOrphaned;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
@@ -93,9 +87,8 @@ final class ListTokensCommand extends AdminCommand {
         if (unused != null && unused.toDays() < 1) {
             throw usageError("--unused must be at least 1d, because servers record only the day of the last use");
         }
-        // Older servers support only the deprecated name of the orphaned filter.
-        String filters = (nonExpiring || deprecatedNonExpiring ? "&neverExpires=true" : "")
-                + (orphaned || deprecatedOrphaned ? "&makerGone=true" : "")
+        String filters = (nonExpiring ? "&neverExpires=true" : "")
+                + (orphaned ? "&orphaned=true" : "")
                 + (unused == null ? "" : "&unusedDays=" + unused.toDays());
         return filters.replaceFirst("&", "?");
     }

@@ -1,5 +1,6 @@
 package io.latchkey.cli.data;
 
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.server.ServerArguments;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.server.ProcessContext;
@@ -236,7 +237,7 @@ final class ServerDataOptions {
     }
 
     private static CliException ambiguous(String reason) {
-        return new CliException(reason + "; specify it with --data-dir DIR");
+        return new CliException(ExitCode.USAGE, reason + "; specify it with --data-dir DIR");
     }
 
     /** Returns null if this host has no service. */
@@ -273,7 +274,7 @@ final class ServerDataOptions {
             return ofService;
         }
         if (ofService != null && !wanted.equals(ofService.dataDir()) && isAround(wanted, ofService.dataDir())) {
-            throw new CliException("the local service stores its data in " + ofService.dataDir()
+            throw new CliException(ExitCode.USAGE, "the local service stores its data in " + ofService.dataDir()
                     + " and would not read " + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
         }
         return new DataDirectories(typed, logDir == null ? typed : logDir, command(null, typed, logDir));

@@ -136,11 +136,6 @@ public final class ImportCommand extends ApiCommand {
                     + " APPLICATION[/ENVIRONMENT[/CLUSTER[/NAMESPACE]]].")
     private String prefix = "";
 
-    @Option(names = "--below", paramLabel = "PREFIX", hidden = true)
-    void setDeprecatedPrefix(String value) {
-        prefix = value;
-    }
-
     @Option(
             names = "--from",
             paramLabel = "files|nacos|apollo|spring",

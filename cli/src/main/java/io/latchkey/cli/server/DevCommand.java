@@ -1,5 +1,8 @@
 package io.latchkey.cli.server;
 
+import io.latchkey.server.settings.ConfigException;
+import io.latchkey.server.settings.SettingVariables;
+import io.latchkey.server.settings.Setting;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
@@ -47,11 +50,6 @@ public final class DevCommand extends ClientCommand {
     @Option(names = "--servers", paramLabel = "N", description = "Number of servers, 1 to 7. Default: 1.")
     private int nodes = 1;
 
-    @Option(names = "--nodes", paramLabel = "N", hidden = true)
-    void setDeprecatedServers(int servers) {
-        nodes = servers;
-    }
-
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
@@ -82,13 +80,16 @@ public final class DevCommand extends ClientCommand {
             description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
     private List<CompatProtocol> adapters = List.of();
 
-    @Option(names = "--clients-of", paramLabel = "NAME", split = ",", converter = AdapterConverter.class, hidden = true)
-    void setDeprecatedAdapters(List<CompatProtocol> protocols) {
-        adapters = protocols;
-    }
-
     @Override
     protected int run() throws InterruptedException {
+        try {
+            for (Setting<?> setting : SettingVariables.read(context().environment()).keySet()) {
+                printNote("WARNING: ignoring " + setting.variable() + ", which applies only to 'latchkey server'");
+            }
+        } catch (ConfigException e) {
+            ConfigCommand.printProblems(this, e);
+            return ExitCode.USAGE;
+        }
         DevData data = DevData.of(context().workingDirectory(), home(), dataDir);
         List<String> unused = data.unused(nodes); // Check before the current directory is created.
         DevClusterSpec plan = DevClusterSpec.of(nodes, data.dir(), clientPort, httpPort);

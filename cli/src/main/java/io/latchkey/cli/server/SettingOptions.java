@@ -25,10 +25,6 @@ public final class SettingOptions {
         List<OptionSpec> settings =
                 Settings.ALL.stream().map(SettingOptions::option).toList();
         settings.forEach(spec::addOption);
-        Settings.ALL.stream()
-                .flatMap(setting -> setting.spellings().stream().skip(1))
-                .forEach(former ->
-                        spec.addOption(option(former).toBuilder().hidden(true).build()));
         // Avoid a picocli option group, which rebuilds the text of all its options whenever one is read and would cost
         // an eighth of the server's startup time.
         spec.usageMessage()
@@ -58,13 +54,9 @@ public final class SettingOptions {
         Map<Setting<?>, String> flags = new LinkedHashMap<>();
         CommandLine.ParseResult parsed = spec.commandLine().getParseResult();
         for (Setting<?> setting : Settings.ALL) {
-            for (Setting<?> spelling : setting.spellings()) {
-                String value = parsed.matchedOptionValue(spelling.flag(), null);
-                if (value != null && flags.put(setting, value) != null) {
-                    throw new CommandLine.ParameterException(
-                            spec.commandLine(),
-                            spelling.flag() + " is a deprecated name of " + setting.flag() + "; pass only one of them");
-                }
+            String value = parsed.matchedOptionValue(setting.flag(), null);
+            if (value != null) {
+                flags.put(setting, value);
             }
         }
         return flags;

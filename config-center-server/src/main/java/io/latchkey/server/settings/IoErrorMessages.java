@@ -11,15 +11,11 @@ public final class IoErrorMessages {
 
     /** Returns the reason, to follow the file name and a colon. */
     public static String describe(IOException e) {
-        if (e instanceof NoSuchFileException) {
-            return "file not found";
-        }
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        if (e instanceof CharacterCodingException) {
-            return "the file is not valid UTF-8";
-        }
-        return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        return switch (e) {
+            case NoSuchFileException _ -> "file not found";
+            case AccessDeniedException _ -> "permission denied";
+            case CharacterCodingException _ -> "the file is not valid UTF-8";
+            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        };
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.server.settings;
 
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -11,30 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param name the sections and key as written in a file
  * @param defaultValue the default value, or null if there is none, in which case {@code help} describes the behavior
  * @param secret whether the value must never be displayed
- * @param formerName a deprecated name that is accepted wherever {@code name} is, or null
  */
 public record Setting<T>(
-        String name,
-        SettingType<T> kind,
-        @Nullable String defaultValue,
-        String help,
-        boolean secret,
-        @Nullable String formerName) {
-    public Setting(String name, SettingType<T> kind, @Nullable String defaultValue, String help, boolean secret) {
-        this(name, kind, defaultValue, help, secret, null);
-    }
-
-    public Setting<T> renamedFrom(String released) {
-        return new Setting<>(name, kind, defaultValue, help, secret, released);
-    }
-
-    /** Returns this setting and, if it was renamed, a copy with the former name, flag and variable. */
-    public List<Setting<T>> spellings() {
-        return formerName == null
-                ? List.of(this)
-                : List.of(this, new Setting<>(formerName, kind, defaultValue, help, secret));
-    }
-
+        String name, SettingType<T> kind, @Nullable String defaultValue, String help, boolean secret) {
     /**
      * Creates a secret that must be long enough to resist brute force, even against recorded traffic. It is the
      * alternative to the setting with the same name and the suffix {@code File}.

@@ -105,7 +105,7 @@ public final class Settings {
             SettingType.text(1, 1_024),
             "comma-separated cluster names that the ensemble authentication scheme accepts; any name if unset");
     public static final Setting<Boolean> CLIENT_TIMES_TO_LIVE =
-            renamed("client.timesToLive", flag("client.ttlEnabled", true, "allow clients to create TTL znodes"));
+            flag("client.ttlEnabled", true, "allow clients to create znodes with a time to live (TTL)");
     public static final Setting<Boolean> CLIENT_ENFORCE_QUOTA =
             flag("client.enforceQuota", false, "reject writes that exceed a hard quota");
     public static final Setting<Boolean> CLIENT_READ_ONLY_MODE = flag(
@@ -143,12 +143,8 @@ public final class Settings {
     public static final Authority CLIENT_TLS_AUTHORITY =
             authority("client.tls", "CA certificates for verifying client certificates (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> CLIENT_TLS_REVOKED = revoked("client.tls");
-    public static final Setting<Boolean> CLIENT_TLS_REVOKED_STRICT = renamed(
-            "client.tlsRevokedStrict",
-            flag(
-                    "client.tlsCrlStrict",
-                    false,
-                    "reject certificates of any CA that has no current CRL in client.tlsCrl"));
+    public static final Setting<Boolean> CLIENT_TLS_REVOKED_STRICT = flag(
+            "client.tlsCrlStrict", false, "reject certificates of any CA that has no current CRL in client.tlsCrl");
     public static final Setting<String> CLIENT_TLS_CLIENT_AUTH = setting(
             "client.tlsClientAuth",
             SettingType.oneOf("none", "want", "need"),
@@ -478,27 +474,19 @@ public final class Settings {
         String name = prefix + "Ca";
         return new Authority(
                 ca(prefix, help),
-                renamed(
-                        prefix + "AuthorityPasswordFile",
-                        path(name + "PasswordFile", "file containing the password for " + name)),
-                renamed(prefix + "AuthorityPassword", password(name + "Password")));
+                path(name + "PasswordFile", "file containing the password for " + name),
+                password(name + "Password"));
     }
 
     private static Setting<Path> ca(String prefix, String help) {
-        return renamed(prefix + "Authority", path(prefix + "Ca", help));
+        return path(prefix + "Ca", help);
     }
 
     private static Setting<Path> revoked(String port) {
-        return renamed(
-                port + "Revoked",
-                path(port + "Crl", "CRL file, or directory of CRL files (PEM or DER), for the CAs in " + port + "Ca"));
-    }
-
-    /** Adds its released name to a declared setting. */
-    private static <T> Setting<T> renamed(String formerName, Setting<T> declared) {
-        Setting<T> setting = declared.renamedFrom(formerName);
-        DECLARED.set(DECLARED.indexOf(declared), setting);
-        return setting;
+        return path(
+                port + "Crl",
+                "CRL file, or directory of CRL files (PEM or DER), with the revoked certificates of the CAs in " + port
+                        + "Ca");
     }
 
     private static Setting<Path> path(String name, String help) {
@@ -547,7 +535,7 @@ public final class Settings {
 
     static @Nullable Setting<?> byName(String name) {
         for (Setting<?> setting : ALL) {
-            if (setting.name().equals(name) || name.equals(setting.formerName())) {
+            if (setting.name().equals(name)) {
                 return setting;
             }
         }

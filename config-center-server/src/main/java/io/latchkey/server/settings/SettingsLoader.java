@@ -22,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class SettingsLoader {
     private static final long FILE_BYTES_MAX = 1 << 20;
 
-    /**
-     * Kubernetes sets LATCHKEY_CLIENT_PORT to such a value in every container if a service named latchkey-client
-     * exists.
-     */
-    private static final String KUBERNETES_PORT = "(tcp|udp|sctp)://.+:\\d+";
-
     /** ZooKeeper also accepts {@code key: value} and {@code key value}. None of these keys is a Latchkey setting. */
     private static final String ZOOKEEPER_LINE =
             "(tickTime|initLimit|syncLimit|dataDir|dataLogDir|clientPort|clientPortAddress|server\\.\\d+)[\\s:].*";
@@ -58,7 +52,10 @@ public final class SettingsLoader {
 
     private ResolvedSettings load(@Nullable Path file) throws ConfigException {
         Map<Setting<?>, SourcedValue> overrides = new LinkedHashMap<>();
-        addEnvironment(overrides);
+        SettingVariables.read(environment, problems)
+                .forEach((setting, text) -> overrides.put(
+                        setting,
+                        new SourcedValue(text, Source.ENVIRONMENT, setting.variable() + " in the environment")));
         flags.forEach((setting, text) -> overrides.put(setting, new SourcedValue(text, Source.FLAG, setting.flag())));
         flags.keySet().stream().filter(Setting::secret).sorted(BY_NAME).forEach(this::noticeSeen);
 
@@ -93,49 +90,6 @@ public final class SettingsLoader {
         Setting<?> inFile = Settings.byName(setting.name() + "File");
         notices.add(setting.flag() + " is visible to all users of this machine in the process list; use "
                 + (inFile == null ? "" : inFile.flag() + " FILE or ") + setting.variable() + " instead");
-    }
-
-    private void addEnvironment(Map<Setting<?>, SourcedValue> values) {
-        noticeMistypedVariables();
-        for (Setting<?> setting : Settings.ALL) {
-            for (Setting<?> spelling : setting.spellings()) {
-                String text = environment.get(spelling.variable());
-                if (text == null || text.matches(KUBERNETES_PORT)) {
-                    continue;
-                }
-                SourcedValue value =
-                        new SourcedValue(text, Source.ENVIRONMENT, spelling.variable() + " in the environment");
-                SourcedValue other = values.putIfAbsent(setting, value);
-                if (other != null && !other.text().equals(text)) {
-                    problems.add(spelling.variable() + " is a deprecated name of " + setting.variable()
-                            + ", but their values differ; set only one of them");
-                }
-            }
-        }
-    }
-
-    /**
-     * Adds a notice only for variables that closely resemble a setting, because other software, such as Kubernetes,
-     * also sets variables with this prefix.
-     */
-    private void noticeMistypedVariables() {
-        List<String> names = Settings.ALL.stream().map(Setting::variable).toList();
-        for (String name : new TreeSet<>(environment.keySet())) {
-            if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !isKnownVariable(name)) {
-                // Require some overlap, so that the CLI's LATCHKEY_CA is not reported as a mistyped LATCHKEY_ID.
-                int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
-                String suggestion = NameSuggester.suggest(names, name, Math.min(2, alike));
-                if (!suggestion.isEmpty()) {
-                    notices.add("ignoring the unknown environment variable " + name + suggestion);
-                }
-            }
-        }
-    }
-
-    private static boolean isKnownVariable(String name) {
-        return Settings.ALL.stream()
-                .flatMap(setting -> setting.spellings().stream())
-                .anyMatch(spelling -> spelling.variable().equals(name));
     }
 
     private static String read(Path file) throws ConfigException {

@@ -78,13 +78,6 @@ final class YamlFile {
             Setting<?> setting = Settings.byName(name);
             if (!seen.add(name)) {
                 problems.add(at(entry.getKeyNode()) + ": duplicate key \"" + name + "\"");
-            } else if (setting != null
-                    && setting.spellings().stream()
-                                    .filter(each -> seen.contains(each.name()))
-                                    .count()
-                            > 1) {
-                problems.add(at(entry.getKeyNode()) + ": " + setting.formerName() + " is a deprecated name of "
-                        + setting + "; set only one of them");
             }
             Node value = entry.getValueNode();
             if (setting != null) {
@@ -97,8 +90,11 @@ final class YamlFile {
                 }
             } else {
                 // Omit whatever follows a colon or equals sign that lacks its space, because it may be a secret.
-                problems.add(at(entry.getKeyNode()) + ": \"" + name.replaceFirst("[:=].*", "") + "\" is not a setting"
-                        + NameSuggester.suggest(names(), name));
+                String shown = name.replaceFirst("[:=].*", "");
+                problems.add(at(entry.getKeyNode()) + ": \"" + shown + "\" is not a setting"
+                        + (shown.contains(".") || !(value instanceof MappingNode)
+                                ? SimilarSettings.suggest(shown, Setting::name)
+                                : NameSuggester.suggest(names(), shown)));
             }
         }
     }

@@ -452,22 +452,6 @@ class SettingsLoaderTest {
     }
 
     @Test
-    void misspelled_variable_causes_a_notice_and_an_unrelated_one_does_not() throws Exception {
-        Map<String, String> environment = Map.of(
-                "LATCHKEY_CLIENT_PROT",
-                "1",
-                "LATCHKEY_SERVICE_HOST",
-                "10.0.0.1",
-                "LATCHKEY_API",
-                "x",
-                "LATCHKEY_CA",
-                "y");
-        assertThat(SettingsLoader.load(null, environment, Map.of()).notices())
-                .containsExactly("ignoring the unknown environment variable LATCHKEY_CLIENT_PROT;"
-                        + " did you mean \"LATCHKEY_CLIENT_PORT\"?");
-    }
-
-    @Test
     void unreadable_settings_file_is_reported_with_the_reason() throws Exception {
         assertThatThrownBy(() -> load(dir.resolve("none.yaml"), Map.of(), Map.of()))
                 .hasMessage("file not found: " + dir.resolve("none.yaml"));

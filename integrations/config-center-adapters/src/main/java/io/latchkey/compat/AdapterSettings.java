@@ -10,12 +10,11 @@ import java.util.Set;
 /** The server settings of the adapters. */
 public final class AdapterSettings implements SettingsProvider {
     public static final Setting<Set<CompatProtocol>> ENABLED = new Setting<>(
-                    "http.adapters",
-                    SettingType.subsetOf(List.of(CompatProtocol.values()), CompatProtocol::externalName),
-                    "",
-                    "other configuration centers whose clients are also served",
-                    false)
-            .renamedFrom("http.clientsOf");
+            "http.adapters",
+            SettingType.subsetOf(List.of(CompatProtocol.values()), CompatProtocol::externalName),
+            "",
+            "other configuration centers whose clients are also served",
+            false);
     public static final Setting<Path> APOLLO_KEY_FILE = new Setting<>(
             "http.apolloKeyFile",
             SettingType.path(),

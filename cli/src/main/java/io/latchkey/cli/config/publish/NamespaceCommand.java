@@ -103,29 +103,14 @@ public final class NamespaceCommand extends KeyCommand {
             description = "Number of versions to retain per key. 0: the default, 100.")
     private @Nullable Integer versions;
 
-    @Option(names = "--revisions", paramLabel = "N", hidden = true)
-    void setDeprecatedVersions(int count) {
-        versions = count;
-    }
-
     @Option(
             names = "--version-days",
             paramLabel = "N",
             description = "Delete a version this many days after it was replaced. 0: no age limit.")
     private @Nullable Integer versionDays;
 
-    @Option(names = "--revision-days", paramLabel = "N", hidden = true)
-    void setDeprecatedVersionDays(int days) {
-        versionDays = days;
-    }
-
     @Option(names = "--keys", paramLabel = "N", description = "Maximum number of keys and folders. 0: unlimited.")
     private @Nullable Integer nodes;
-
-    @Option(names = "--nodes", paramLabel = "N", hidden = true)
-    void setDeprecatedKeys(int keys) {
-        nodes = keys;
-    }
 
     @Option(
             names = "--bytes",

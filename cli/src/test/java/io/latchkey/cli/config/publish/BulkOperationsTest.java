@@ -115,7 +115,7 @@ class BulkOperationsTest {
     @Test
     void an_irreversible_deletion_is_reported_and_requires_a_flag() throws Exception {
         server.runOk("put", "brief/a", "1");
-        server.runOk("namespace", "brief", "--revisions", "1");
+        server.runOk("namespace", "brief", "--versions", "1");
 
         assertThat(server.run("rm", "brief/", "-r", "--dry-run").err())
                 .contains("cannot be undone", "'a'", "--allow-irreversible");
@@ -153,7 +153,7 @@ class BulkOperationsTest {
     @Test
     void split_import_that_would_exceed_the_quota_writes_nothing() throws Exception {
         server.runOk("put", "small/x", "x");
-        server.runOk("namespace", "small", "--nodes", "4");
+        server.runOk("namespace", "small", "--keys", "4");
         CliRun run = server.run("import", "small", largeFiles("small", 'a', 4).toString());
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CONFLICT);
         assertThat(initials("small")).isEqualTo("x");

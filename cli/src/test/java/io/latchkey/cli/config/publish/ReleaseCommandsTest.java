@@ -158,7 +158,7 @@ class ReleaseCommandsTest {
         assertThat(runOk("get", "shop/new.txt")).isEqualTo("hello\n");
         assertThat(runOk("search", "HELLO", "shop")).isEqualTo("shop/new.txt:1: hello\n");
         assertThat(run("search", "nothing-has-this").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(runOk("namespace", "shop", "--revisions", "5", "--description", "ours"))
+        assertThat(runOk("namespace", "shop", "--versions", "5", "--description", "ours"))
                 .contains("revisions", "5", "ours");
         assertFails(run("namespace", "shop", "--review", "true"), ExitCode.CONFLICT, "authentication");
     }

@@ -93,10 +93,7 @@ class KubernetesTest {
     /** Returns the configuration that a pod's server derives from its environment and the shared file. */
     private ServerConfig configOf(Manifests manifests, int ordinal) throws Exception {
         Map<String, String> environment = manifests.environment(ordinal);
-        Set<String> known = Settings.ALL.stream()
-                .flatMap(setting -> setting.spellings().stream())
-                .map(Setting::variable)
-                .collect(Collectors.toSet());
+        Set<String> known = Settings.ALL.stream().map(Setting::variable).collect(Collectors.toSet());
         assertThat(environment.keySet().stream()
                         .filter(name -> name.startsWith("LATCHKEY_") && !OTHER_VARIABLES.contains(name)))
                 .isSubsetOf(known);

@@ -45,8 +45,8 @@ class AccessCommandsIT {
         clientPort = "127.0.0.1:" + tls;
         Path config = Files.writeString(dir.resolve("node.yaml"), """
                 data: {dir: %s}
-                client: {port: 0, tlsPort: %d, maxSessionTimeoutMs: 300000, tlsAuthority: %s, tlsClientAuth: want}
-                http: {port: %d, passwordRounds: 10000, tlsCertificate: %s, tlsPassword: %s, tlsAuthority: %s}
+                client: {port: 0, tlsPort: %d, maxSessionTimeoutMs: 300000, tlsCa: %s, tlsClientAuth: want}
+                http: {port: %d, passwordRounds: 10000, tlsCertificate: %s, tlsPassword: %s, tlsCa: %s}
                 """.formatted(
                         dir.resolve("data"), tls, caFile, http, store, STORE_PASSWORD, caFile));
         server = Program.latchkey(dir.resolve("node.log"), List.of("server", "--config", config.toString()));
@@ -313,11 +313,11 @@ class AccessCommandsIT {
         assertThat(runAsAnn("users", "sign-out", "pam", "--disable", "--yes"))
                 .startsWith("0 signed out pam and pam-adm, now disabled")
                 .contains(id + " (shop)", "latchkey tokens revoke ID");
-        assertThat(runAsAnn("tokens", "list", "--maker-gone")).startsWith("0 ").contains(id, "pam (gone)");
+        assertThat(runAsAnn("tokens", "list", "--orphaned")).startsWith("0 ").contains(id, "pam (gone)");
         assertThat(runAsAnn("tokens", "create", "old-device", "--role", "viewer", "--expires", "never"))
                 .startsWith("0 ")
                 .contains("old-device, expires: never");
-        assertThat(runAsAnn("tokens", "list", "--without-end"))
+        assertThat(runAsAnn("tokens", "list", "--non-expiring"))
                 .startsWith("0 ")
                 .contains("old-device")
                 .doesNotContain(id);
@@ -358,12 +358,12 @@ class AccessCommandsIT {
     @Test
     void audit_log_records_the_user_action_and_target() {
         assertThat(runAsAnn("put", "audited/key", "1")).startsWith("0 ");
-        assertThat(runAsAnn("audit", "--since", "2d", "--who", "ann"))
+        assertThat(runAsAnn("audit", "--since", "2d", "--actor", "ann"))
                 .startsWith("0 ")
                 .containsPattern("ann +127.0.0.1 +http +make +config:audited/key +done");
-        assertThat(runAsAnn("audit", "--since", "2d", "--who", "ann", "-o", "json"))
+        assertThat(runAsAnn("audit", "--since", "2d", "--actor", "ann", "-o", "json"))
                 .contains("\"target\" : \"config:audited/key\"", "\"who\" : \"ann\"");
-        assertThat(runAsAnn("audit", "--who", "nobody-here", "-o", "json")).contains("\"records\" : [ ]");
+        assertThat(runAsAnn("audit", "--actor", "nobody-here", "-o", "json")).contains("\"records\" : [ ]");
     }
 
     /** On the server's host, commands find the admin key automatically. */

@@ -75,7 +75,7 @@ class DevIT {
     void ctrl_c_stops_dev_cleanly_and_the_data_survives_a_restart() throws Exception {
         Path other = Files.createDirectories(dir.resolve("data/nodes-3"));
         String apollo = "http://localhost:" + httpPort + "/apollo";
-        try (Program dev = dev("--clients-of", "apollo")) {
+        try (Program dev = dev("--adapters", "apollo")) {
             dev.awaitOutput(READY);
             assertThat(dev.output())
                     .contains(server(), "http://localhost:" + httpPort, "apollo.meta=" + apollo)
@@ -110,7 +110,7 @@ class DevIT {
     @Test
     void three_servers_start_with_one_command_and_stop_on_ctrl_c() throws Exception {
         // the other servers use the following ports
-        try (Program dev = dev("--nodes", "3")) {
+        try (Program dev = dev("--servers", "3")) {
             dev.awaitOutput(READY);
             assertThat(dev.output()).contains("leader").contains("127.0.0.1:" + (clientPort + 2));
             try (ZooKeeper one = StockClients.connect(server());

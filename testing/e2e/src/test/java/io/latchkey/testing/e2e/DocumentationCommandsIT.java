@@ -128,7 +128,7 @@ class DocumentationCommandsIT {
     private void runCommands(Path page) throws Exception {
         Stream.of("curl", "git", "jq", "openssl", "python3").forEach(Tools::require);
         Path key = Files.writeString(dir.resolve("apollo.key"), "only this server knows it");
-        String adapterSettings = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
+        String adapterSettings = "adapters: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key
                 + "\n  nacosGrpcPort: " + Ports.free();
         try (Cluster cluster = Cluster.startedWithHttp(dir, 1, adapterSettings)) {
             String commands = localize(ManualPages.blocks(page).collect(Collectors.joining()), cluster);

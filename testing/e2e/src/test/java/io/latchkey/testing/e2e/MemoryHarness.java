@@ -85,8 +85,7 @@ final class MemoryHarness implements AutoCloseable {
         for (int serverId = 1; serverId <= servers; serverId++) {
             cluster.configure(
                     serverId,
-                    "http:\n  clientsOf: [spring-cloud-config, apollo, nacos]\n  nacosGrpcPort: " + Ports.free()
-                            + "\n");
+                    "http:\n  adapters: [spring-cloud-config, apollo, nacos]\n  nacosGrpcPort: " + Ports.free() + "\n");
         }
     }
 

@@ -122,7 +122,7 @@ class RevocationIT {
         for (int server = 1; server <= 3; server++) {
             cluster.configure(server, "client:\n  tlsPort: " + tlsPorts.get(server - 1) + "\n" + tls);
             cluster.configure(server, "http:\n  adminKeyFile: " + adminKey + "\n" + tls);
-            cluster.configure(server, "peers:\n  tlsAuthority: " + certificate + "\n" + tls);
+            cluster.configure(server, "peers:\n  tlsCa: " + certificate + "\n" + tls);
         }
         cluster.startAll();
         JsonObject admin = new JsonObject().put("password", "correct horse").put("roles", List.of("admin"));
