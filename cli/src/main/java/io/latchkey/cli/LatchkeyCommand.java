@@ -1,7 +1,5 @@
 package io.latchkey.cli;
 
-import io.latchkey.server.settings.SimilarSettings;
-import io.latchkey.server.settings.Setting;
 import io.latchkey.cli.access.AccessCommand;
 import io.latchkey.cli.access.AuditCommand;
 import io.latchkey.cli.access.LoginCommand;
@@ -58,6 +56,8 @@ import io.latchkey.cli.support.CommandOutput;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.settings.NameSuggester;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.SimilarSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -154,7 +154,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
     private static void addExitCodes(CommandLine command) {
         CommandLine.Model.UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         List<String> footer = new ArrayList<>(List.of(usage.footer()));
-        if (!footer.get(footer.size() - 1).startsWith("Exit codes:")) {
+        if (!footer.getLast().startsWith("Exit codes:")) {
             footer.addAll(List.of("", ExitCode.HELP));
             usage.footer(footer.toArray(String[]::new));
         }
@@ -460,7 +460,8 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
             if (!longer.isEmpty()) {
                 return "; did you mean " + String.join(", ", longer) + "?";
             }
-            boolean hasSettings = spec.userObject() instanceof ServerCommand || spec.userObject() instanceof ConfigCommand;
+            boolean hasSettings =
+                    spec.userObject() instanceof ServerCommand || spec.userObject() instanceof ConfigCommand;
             String setting = hasSettings ? SimilarSettings.suggest(word, Setting::flag) : "";
             return setting.isEmpty() ? NameSuggester.suggest(options, word) : setting;
         }

@@ -46,10 +46,7 @@ public record CliRun(int exitCode, String out, String err) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = LatchkeyCommand.execute(
-                root
-                        .setOut(new PrintWriter(out, true))
-                        .setErr(new PrintWriter(err, true)),
-                arguments);
+                root.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)), arguments);
         return new CliRun(exitCode, out.toString(), err.toString());
     }
 

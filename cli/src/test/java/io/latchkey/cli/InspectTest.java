@@ -202,7 +202,7 @@ class InspectTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"table", "json"})
-    void list_diff_and_show_warn_of_a_corrupt_journal_and_keep_their_exit_codes(String format) throws Exception {
+    void list_diff_and_show_fail_on_a_corrupt_journal(String format) throws Exception {
         Path intact = dir.resolve("intact");
         copy(data, intact);
         corrupt(data, "/b");
@@ -214,7 +214,17 @@ class InspectTest {
         assertThat(List.of(list, diff, show))
                 .allSatisfy(run -> assertThat(run.err()).contains("the journal is corrupt"))
                 .extracting(CliRun::exitCode)
-                .containsExactly(ExitCode.OK, ExitCode.OK, ExitCode.NOT_FOUND);
+                .containsOnly(ExitCode.FAILED);
+    }
+
+    @Test
+    void list_fails_on_a_corrupt_snapshot() throws Exception {
+        Path snapshot = data.resolve("snapshots/snapshot-0000000100000003");
+        byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(snapshot, bytes);
+
+        CliRun.assertFails(run("inspect", "list", data.toString()), ExitCode.FAILED, snapshot.toString());
     }
 
     @Test

@@ -355,7 +355,8 @@ class LatchkeyCommandTest {
         }
         assertThat(run("dev", "--servers", "9").err())
                 .isEqualTo("latchkey dev: --servers must be between 1 and 7, but is 9\n");
-        assertThat(run("dev", "--client-port", "65535", "--servers", "3").err()).contains("--client-port must be a port");
+        assertThat(run("dev", "--client-port", "65535", "--servers", "3").err())
+                .contains("--client-port must be a port");
         assertThat(run("dev", "--client-port", "3000", "--http-port", "3001", "--servers", "3")
                         .err())
                 .contains("overlap");

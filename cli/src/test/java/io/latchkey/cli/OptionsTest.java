@@ -2,30 +2,27 @@ package io.latchkey.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("e2e")
 class OptionsTest {
     @Test
-    void options_set_the_namespace_limits(@TempDir Path dir)
-            throws Exception {
+    void options_set_the_namespace_limits(@TempDir Path dir) throws Exception {
         try (EmbeddedServer server = new EmbeddedServer(dir)) {
             server.runOk("put", "shop/key", "value");
 
-            JsonObject settings = new JsonObject(
-                    server.runOk("namespace", "shop", "--versions", "5", "--version-days", "6", "--keys", "7", "-o", "json"));
+            JsonObject settings = new JsonObject(server.runOk(
+                    "namespace", "shop", "--versions", "5", "--version-days", "6", "--keys", "7", "-o", "json"));
 
             assertThat(settings.getMap())
                     .containsEntry("revisions", 5)
@@ -54,10 +51,10 @@ class OptionsTest {
         try (EmbeddedServer server =
                 new EmbeddedServer(dir.resolve("data"), Map.of(Settings.BOOTSTRAP_ADMIN_PASSWORD_FILE, password))) {
             server.runOk("put", "shop/key", "value", "--user", "admin", "--password-file", password);
-                assertThat(server.runOk("audit", "--actor", "admin", "--user", "admin", "--password-file", password))
-                        .contains("shop/key");
-                assertThat(server.runOk("audit", "--actor", "ben", "--user", "admin", "--password-file", password))
-                        .doesNotContain("shop/key");
+            assertThat(server.runOk("audit", "--actor", "admin", "--user", "admin", "--password-file", password))
+                    .contains("shop/key");
+            assertThat(server.runOk("audit", "--actor", "ben", "--user", "admin", "--password-file", password))
+                    .doesNotContain("shop/key");
         }
     }
 
@@ -68,7 +65,9 @@ class OptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server --data-dir DIR", "config", "dev --data-dir DIR", "restore DIR/backup --config DIR/a.yaml"})
+    @ValueSource(
+            strings = {"server --data-dir DIR", "config", "dev --data-dir DIR", "restore DIR/backup --config DIR/a.yaml"
+            })
     void misspelled_variable_is_a_usage_error_of_every_command_that_reads_settings(String line, @TempDir Path dir)
             throws Exception {
         Files.writeString(dir.resolve("a.yaml"), "id: 1");

@@ -34,11 +34,7 @@ class ReleasedCliTest {
     /** Checks the names used in configuration files; flags and environment variables are derived from them. */
     @Test
     void no_released_setting_is_removed() {
-        ApiBaseline.check(
-                "settings",
-                Settings.ALL.stream()
-                        .map(Setting::name)
-                        .toList());
+        ApiBaseline.check("settings", Settings.ALL.stream().map(Setting::name).toList());
     }
 
     @Test

@@ -18,10 +18,7 @@ final class TokenArgument {
     JsonNode findIn(JsonNode list) {
         List<JsonNode> named = new ArrayList<>();
         for (JsonNode token : list.path("tokens")) {
-            if (!token.has("overlap")) {
-                throw new CliException(
-                        ExitCode.CONFLICT, "this server does not support token rotation; upgrade all servers");
-            } else if (token.path("id").asText().equals(text)) {
+            if (token.path("id").asText().equals(text)) {
                 return token;
             } else if (token.path("name").asText().equals(text)) {
                 named.add(token);

@@ -284,9 +284,7 @@ public final class UsersCommand extends CommandGroup {
             }
             Map<String, Object> body = new HashMap<>();
             body.put("disabled", disable || (!enable && before.path("disabled").asBoolean()));
-            if (before.has("version")) { // Earlier releases have no version.
-                body.put("version", before.path("version"));
-            }
+            body.put("version", before.path("version"));
             if (!roles.isEmpty()) {
                 body.put("roles", roles);
                 ScopeRoleWarning.of(roles).ifPresent(this::printNote);

@@ -7,6 +7,7 @@ import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.HttpClients;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.server.backup.Backup;
 import io.latchkey.server.backup.OfflineServerData;
@@ -39,8 +40,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,8 +129,7 @@ public final class BackupCommand extends PrintingCommand {
         OutputStream open() throws IOException;
     }
 
-    /** Returns whether the server expects {@link #confirm}. Earlier releases count the download itself. */
-    private boolean fetch(Path file, Opener opener) throws IOException, InterruptedException {
+    private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
         if (dataDir == null) {
             Download download = new Download(file, opener, this::printNote);
             adminKey.send(
@@ -143,7 +143,7 @@ public final class BackupCommand extends PrintingCommand {
                         "WARNING: the server has no leader, so this backup may lack the latest writes, and may contain"
                                 + " writes that were never acknowledged");
             }
-            return download.hasHeader(Backup.CONFIRM_HEADER);
+            return;
         }
         OfflineServerData data = OfflineServerData.read(dataDir, logDir);
         DataTree tree = data.latestTree(this::printNote, false);
@@ -154,7 +154,6 @@ public final class BackupCommand extends PrintingCommand {
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
             Backup.write(tree, out);
         }
-        return false;
     }
 
     /** Reports the stored backup for monitoring. The backup is usable even if this fails. */
@@ -175,7 +174,7 @@ public final class BackupCommand extends PrintingCommand {
             throw usageError("cannot write a binary backup to a terminal; redirect standard output, or specify a file");
         }
         try (EncryptedSpool spool = new EncryptedSpool()) {
-            boolean unconfirmed = fetch(spool.path(), spool::write);
+            fetch(spool.path(), spool::write);
             DataTree tree;
             try (InputStream in = spool.read()) {
                 tree = Backup.read(in, "the downloaded backup");
@@ -184,7 +183,7 @@ public final class BackupCommand extends PrintingCommand {
                     OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
                 in.transferTo(out);
             }
-            if (unconfirmed) {
+            if (dataDir == null) {
                 confirm();
             }
             printNote(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
@@ -194,16 +193,15 @@ public final class BackupCommand extends PrintingCommand {
 
     private int save(BackupTarget target) throws IOException, InterruptedException {
         DataTree tree;
-        boolean unconfirmed;
         boolean replaces = Files.exists(target.file);
         try {
             Path partial = target.begin();
-            unconfirmed = fetch(partial, () -> Files.newOutputStream(partial));
+            fetch(partial, () -> Files.newOutputStream(partial));
             tree = target.finish();
         } finally {
             target.abandon();
         }
-        if (unconfirmed) {
+        if (dataDir == null) {
             confirm();
         }
         if (replaces) {
@@ -363,7 +361,8 @@ public final class BackupCommand extends PrintingCommand {
         public HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
                 throws IOException, InterruptedException {
             try (OutputStream out = opener.open()) {
-                CompletableFuture<HttpResponse<String>> answer = http.sendAsync(
+                Future<HttpResponse<String>> answer = HttpClients.send(
+                        http,
                         request.build(),
                         head -> head.statusCode() == 200
                                 ? HttpResponse.BodySubscribers.mapping(
@@ -404,7 +403,7 @@ public final class BackupCommand extends PrintingCommand {
             }
         }
 
-        private HttpResponse<String> await(CompletableFuture<HttpResponse<String>> answer)
+        private HttpResponse<String> await(Future<HttpResponse<String>> answer)
                 throws IOException, InterruptedException {
             long bytes = 0;
             int quiet = 0;

@@ -46,8 +46,9 @@ public final class StatusCommand extends ApiCommand {
     private ObjectNode query(URI node) throws InterruptedException {
         ObjectNode answer = ApiClient.object();
         answer.put("api", node.toString());
+        ApiClient client = api().client(List.of(node)); // An unusable credential file is not an outage.
         try {
-            if (api().client(List.of(node)).get("/cluster") instanceof ObjectNode status) {
+            if (client.get("/cluster") instanceof ObjectNode status) {
                 answer.setAll(status);
             }
         } catch (CliException e) {
@@ -104,7 +105,7 @@ public final class StatusCommand extends ApiCommand {
     /** Adds the remaining capacity of each queried server, with the tightest limit first. */
     private static void addCapacity(ArrayNode responses, List<String> lines) {
         if (responses.findValue("room") == null) {
-            return; // An earlier release.
+            return; // No server has reported it.
         }
         Table capacities = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
         List<String> heaps = new ArrayList<>();

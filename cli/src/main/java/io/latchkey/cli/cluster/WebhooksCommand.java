@@ -136,9 +136,7 @@ public final class WebhooksCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             Map<String, Object> body =
                     new HashMap<>(Map.of("name", name, "url", url, "events", events, "namespaces", namespaces));
-            if (!format.equals(STANDARD)) { // Older servers reject the field.
-                body.put("format", format);
-            }
+            body.put("format", format);
             if (authorizationFile != null) {
                 body.put(
                         "authorization",

@@ -27,10 +27,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey inspect diff node-1/data node-2/data",
             "  latchkey inspect show 3:1042 /var/lib/latchkey/data",
             "",
-            "Exit codes: 0 success; 1 no data, corruption (verify only) or a difference (diff only); 2 usage error; 3"
+            "Exit codes: 0 success; 1 no data, corruption or a difference (diff only); 2 usage error; 3"
                     + " transaction not found."
         })
 public final class InspectCommand extends CommandGroup {
@@ -67,10 +68,10 @@ public final class InspectCommand extends CommandGroup {
                 "  latchkey inspect list data --log-dir /journal -o json | jq .journal.last",
                 "",
                 "RECORDS is the number of records in a segment, and VALID the number that the next start retains."
-                        + " INTACT shows whether a snapshot passes its checksum. Corruption does not change the exit"
-                        + " code; in scripts, use 'latchkey inspect verify'.",
+                        + " INTACT shows whether a snapshot passes its checksum. 'latchkey inspect verify'"
+                        + " also replays the journal.",
                 "",
-                "Exit codes: 0 success, 1 no data found, 2 usage error."
+                "Exit codes: 0 success, 1 corruption or no data found, 2 usage error."
             })
     static final class ListData extends InspectingCommand {
         @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
@@ -99,7 +100,8 @@ public final class InspectCommand extends CommandGroup {
                     + (journal.log().isEmpty() ? "" : ", up to " + zxid(journal.last())));
             lines.add("epochs: accepted " + journal.epochs().acceptedEpoch() + ", current "
                     + journal.epochs().currentEpoch() + "; disk label " + label(journal));
-            return print(new CommandResult(json, lines).withNote(Optional.ofNullable(journal.problem())));
+            print(new CommandResult(json, lines));
+            return reportCorruption(data) ? ExitCode.FAILED : ExitCode.OK;
         }
 
         private static String label(JournalReport journal) {
@@ -190,7 +192,7 @@ public final class InspectCommand extends CommandGroup {
                 "  latchkey inspect diff node-1/data node-2/data",
                 "  latchkey inspect diff /var/lib/latchkey/data /var/lib/latchkey/data/damaged-1",
                 "",
-                "Exit codes: 0 no difference, 1 difference found, 2 usage error."
+                "Exit codes: 0 no difference, 1 difference, corruption or no data found, 2 usage error."
             })
     static final class DiffData extends InspectingCommand {
         @Parameters(index = "0", paramLabel = "DIR1", description = "Data directory of the first server.")
@@ -209,14 +211,14 @@ public final class InspectCommand extends CommandGroup {
             OfflineServerData one = read(left);
             OfflineServerData two = read(right);
             JournalDivergence difference = JournalDivergence.between(one, two);
-            warnIfShortened("compared", one);
-            warnIfShortened("compared", two);
+            boolean firstCorrupt = reportCorruption(one);
+            boolean secondCorrupt = reportCorruption(two);
             if (asJson()) {
                 printJson(json(one, two, difference));
             } else {
                 print(one, two, difference);
             }
-            return difference.first() == null ? ExitCode.OK : ExitCode.FAILED;
+            return difference.first() == null && !firstCorrupt && !secondCorrupt ? ExitCode.OK : ExitCode.FAILED;
         }
 
         private void print(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
@@ -265,7 +267,7 @@ public final class InspectCommand extends CommandGroup {
                 "  latchkey inspect show 3:1042 /var/lib/latchkey/data       epoch 3, counter 1042",
                 "  latchkey inspect show 0x300000412 /var/lib/latchkey/data  in ZooKeeper's notation",
                 "",
-                "Exit codes: 0 success, 2 usage error, 3 transaction not found."
+                "Exit codes: 0 success, 1 corruption or no data found, 2 usage error, 3 transaction not found."
             })
     static final class ShowTransaction extends InspectingCommand {
         private static final Pattern PAIR = Pattern.compile("(\\d{1,10}):(\\d{1,10})");
@@ -284,12 +286,10 @@ public final class InspectCommand extends CommandGroup {
         protected int run() throws IOException {
             long wanted = parse();
             List<TxnReport> found = TxnReport.find(directory, logDir(), wanted);
-            if (found.stream().noneMatch(TxnReport::inHistory)) {
-                warnIfShortened("searched", read(directory));
-            }
+            boolean corrupt = reportCorruption(read(directory));
             if (found.isEmpty()) {
                 throw new CliException(
-                        ExitCode.NOT_FOUND,
+                        corrupt ? ExitCode.FAILED : ExitCode.NOT_FOUND,
                         "transaction " + Zxid.toString(wanted) + " not found in the journal in " + directory
                                 + "; see 'latchkey inspect list'");
             }
@@ -300,7 +300,7 @@ public final class InspectCommand extends CommandGroup {
             } else {
                 found.forEach(this::print);
             }
-            return ExitCode.OK;
+            return corrupt ? ExitCode.FAILED : ExitCode.OK;
         }
 
         private long parse() {
@@ -384,12 +384,21 @@ public final class InspectCommand extends CommandGroup {
             return data;
         }
 
-        /** Warns that a result covers only the part of the journal before its first error. */
-        final void warnIfShortened(String verb, OfflineServerData data) {
-            if (data.journal().problem() != null) {
-                printNote(verb + " only up to an error in " + data.directory() + ": "
-                        + data.journal().problem());
-            }
+        /** Prints each corruption, after which a journal is not read, and returns whether there is any. */
+        final boolean reportCorruption(OfflineServerData data) throws IOException {
+            String ofJournal = data.journal().problem() == null
+                    ? data.problem()
+                    : data.journal().problem();
+            List<String> problems = Stream.of(
+                            data.journal().segments().stream().map(SegmentReport::problem),
+                            Stream.ofNullable(ofJournal),
+                            data.snapshots().stream().map(SnapshotReport::problem))
+                    .flatMap(each -> each)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .toList();
+            problems.forEach(this::printNote);
+            return !problems.isEmpty();
         }
 
         static String zxid(long zxid) {

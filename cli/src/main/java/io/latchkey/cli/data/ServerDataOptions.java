@@ -1,8 +1,8 @@
 package io.latchkey.cli.data;
 
-import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.server.ServerArguments;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.settings.ConfigException;
@@ -274,8 +274,10 @@ final class ServerDataOptions {
             return ofService;
         }
         if (ofService != null && !wanted.equals(ofService.dataDir()) && isAround(wanted, ofService.dataDir())) {
-            throw new CliException(ExitCode.USAGE, "the local service stores its data in " + ofService.dataDir()
-                    + " and would not read " + typed + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the local service stores its data in " + ofService.dataDir() + " and would not read " + typed
+                            + "; omit --data-dir, or pass --data-dir " + ofService.dataDir());
         }
         return new DataDirectories(typed, logDir == null ? typed : logDir, command(null, typed, logDir));
     }

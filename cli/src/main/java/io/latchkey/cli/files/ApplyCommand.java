@@ -11,6 +11,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -70,10 +71,13 @@ public final class ApplyCommand extends ApiCommand {
         }
         rollouts.validate();
         if (InputFiles.isOneFile(from)) {
-            throw new CliException(from
-                    + " is a single file, but apply requires a directory with one subdirectory per namespace."
-                    + " To publish the file, run: latchkey put NAMESPACE --file " + KeyName.shellQuote(from.toString())
-                    + (options.isDryRun() ? " --dry-run" : ""));
+            throw new CliException(
+                    ExitCode.USAGE,
+                    from
+                            + " is a single file, but apply requires a directory with one subdirectory per namespace."
+                            + " To publish the file, run: latchkey put NAMESPACE --file "
+                            + KeyName.shellQuote(from.toString())
+                            + (options.isDryRun() ? " --dry-run" : ""));
         }
         InputFiles given = InputFiles.read(from);
         SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();

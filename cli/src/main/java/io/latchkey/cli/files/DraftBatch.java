@@ -14,7 +14,6 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.UnsupportedMethodException;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.draft.DraftWrite;
 import io.latchkey.server.config.write.KeyWrite;
@@ -25,7 +24,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -123,12 +121,8 @@ final class DraftBatch {
                     change.put("valueBase64", Base64.getEncoder().encodeToString(value));
                 }
             }
-            try {
-                String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts";
-                client.sendJson("POST", path, body).path("drafts").forEach(saved::add);
-            } catch (UnsupportedMethodException e) {
-                saved.addAll(saveSeparately(client, namespace, part, by));
-            }
+            String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts";
+            client.sendJson("POST", path, body).path("drafts").forEach(saved::add);
         }
         return saved;
     }
@@ -147,24 +141,8 @@ final class DraftBatch {
                 bytes = 0;
             }
             bytes += size;
-            parts.get(parts.size() - 1).add(step);
+            parts.getLast().add(step);
         }
         return parts;
-    }
-
-    /** Earlier servers save only one draft per request. */
-    private static ArrayNode saveSeparately(
-            ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
-            throws InterruptedException {
-        Map<String, String> headers = by.headers(0L);
-        headers.put("Content-Type", "application/octet-stream");
-        ArrayNode saved = Json.array();
-        for (ChangePlan.Step step : steps) {
-            byte[] value = step.value();
-            String path = new KeyName(namespace, step.key()).apiPath("drafts");
-            String query = "?base=" + step.version() + (value == null ? "&deletion" : "");
-            saved.add(client.send("PUT", path + query, headers, value == null ? new byte[0] : value));
-        }
-        return saved;
     }
 }

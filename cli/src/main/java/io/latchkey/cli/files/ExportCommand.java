@@ -141,8 +141,10 @@ public final class ExportCommand extends ClientCommand {
         SortedMap<String, byte[]> values = RemoteValues.read(client, from, at).bytes();
         RemoteValues.checkReadPermission(client, from, values.isEmpty(), this::printNote);
         if (values.keySet().stream().anyMatch(rest -> rest.isEmpty() || rest.startsWith("/"))) {
-            throw new CliException("the source must be a namespace or end with a slash; specify '" + from
-                    + "/' for the keys under it, or read one key with 'latchkey get'");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the source must be a namespace or end with a slash; specify '" + from
+                            + "/' for the keys under it, or read one key with 'latchkey get'");
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())

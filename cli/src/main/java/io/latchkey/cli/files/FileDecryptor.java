@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
 import io.latchkey.protocol.StrictText;
@@ -29,7 +30,7 @@ record FileDecryptor(@Nullable ConfigCipher cipher) {
         String key = environment.getOrDefault(KEY, "");
         String file = environment.getOrDefault(KEY_FILE, "");
         if (keyFile == null && !key.isEmpty() && !file.isEmpty()) {
-            throw new CliException(KEY + " and " + KEY_FILE + " are mutually exclusive");
+            throw new CliException(ExitCode.USAGE, KEY + " and " + KEY_FILE + " are mutually exclusive");
         }
         boolean fromFile = keyFile != null || !file.isEmpty();
         try {

@@ -6,12 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.AuthenticationRequiredException;
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCredentials;
-import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.ProblemResponseException;
-import io.latchkey.cli.support.UnsupportedMethodException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,8 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -33,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Subscribes to a key prefix as an instance: receives its values, including gray values, and reports their delivery
- * status. With a server that predates subscriptions, it receives the published values. Not thread-safe.
+ * status. Not thread-safe.
  *
  * <p>A reload also omits keys that are hidden from the caller, or that the cluster has lost. It is therefore repeated
  * with the names of the omitted keys, which the server rejects unless they were deleted.
@@ -60,7 +57,6 @@ final class InstanceSubscription {
 
     private boolean namespaceMissing;
     private String cursor = "";
-    private String legacyZxid = "";
 
     /**
      * What the instance reports about the values that it has received.
@@ -151,15 +147,11 @@ final class InstanceSubscription {
     /** Reports the status and waits for changes. After a failure, the values are unchanged. */
     void poll(ApiClient client, Duration wait, Status status) throws InterruptedException {
         JsonNode page = send(client, omitted.isEmpty() ? cursor : "", wait, status);
-        if (page == null) {
-            pollLegacy(client, wait);
-            return;
-        }
         SortedMap<String, RemoteValues.Value> next = new TreeMap<>(values);
         Map<String, Integer> gray = new HashMap<>(grayVersions);
         boolean missing = isNamespaceMissing();
         Set<String> unconfirmed = null;
-        while (page != null) {
+        while (true) {
             if (page.path("replaced").asBoolean()) {
                 output.accept("the cluster's data was replaced, for example by restoring a backup: reloading all keys");
             }
@@ -187,12 +179,10 @@ final class InstanceSubscription {
                 grayVersions = gray;
                 namespaceMissing = missing;
                 cursor = page.path("cursor").asText();
-                legacyZxid = "";
                 return;
             }
             page = send(client, more ? page.path("cursor").asText() : "", Duration.ZERO, status);
         }
-        pollLegacy(client, Duration.ZERO);
     }
 
     /** Reports the status without accepting new values. If no server is reachable, the next poll reports it. */
@@ -206,9 +196,7 @@ final class InstanceSubscription {
         }
     }
 
-    /** Returns null if the server predates subscriptions. */
-    private @Nullable JsonNode send(ApiClient client, String from, Duration wait, Status status)
-            throws InterruptedException {
+    private JsonNode send(ApiClient client, String from, Duration wait, Status status) throws InterruptedException {
         client.refreshToken();
         if (previousIdentity(client) != null) {
             close(); // Otherwise a rollout would count the previous identity as a crashed instance.
@@ -219,10 +207,8 @@ final class InstanceSubscription {
         ObjectNode body = request(status).put("cursor", from).put("waitMs", wait.toMillis());
         lastRejected = body.path("rejected");
         JsonNode page = post(client, body, wait);
-        if (page != null) {
-            registeredWith = client;
-            registeredToken = client.fileToken();
-        }
+        registeredWith = client;
+        registeredToken = client.fileToken();
         return page;
     }
 
@@ -234,8 +220,8 @@ final class InstanceSubscription {
                 : registeredToken;
     }
 
-    /** Sends a request that lists the omitted keys. Returns null if the server predates subscriptions. */
-    private @Nullable JsonNode post(ApiClient client, ObjectNode body, Duration wait) throws InterruptedException {
+    /** Sends a request that lists the omitted keys. */
+    private JsonNode post(ApiClient client, ObjectNode body, Duration wait) throws InterruptedException {
         String path = source.namespaceApiPath() + "/subscriptions";
         if (!omitted.isEmpty()) {
             omitted.forEach(body.putArray("held")::add);
@@ -245,20 +231,7 @@ final class InstanceSubscription {
         } catch (AuthenticationRequiredException e) {
             registeredToken = null; // A rejected token cannot close its registration.
             throw e;
-        } catch (CliException e) {
-            boolean predatesHeld =
-                    body.has("held") && e instanceof ProblemResponseException problem && problem.isBadRequest();
-            if (!predatesHeld && !(e instanceof UnsupportedMethodException) && e.exitCode() != ExitCode.NOT_FOUND) {
-                throw e;
-            }
-            requireReadable(client, omitted);
-            body.remove("held");
-            return predatesHeld ? client.poll(path, body, wait) : null;
         }
-    }
-
-    private void requireReadable(ApiClient client, List<String> keys) throws InterruptedException {
-        RemoteValues.requireReadable(client, new KeyName(source.namespace(), ""), keys);
     }
 
     private ObjectNode request(Status status) {
@@ -276,29 +249,6 @@ final class InstanceSubscription {
 
     private ObjectNode request() {
         return identity.deepCopy().put("sequence", ++sequence);
-    }
-
-    private void pollLegacy(ApiClient client, Duration wait) throws InterruptedException {
-        String zxid = legacyZxid;
-        RemoteValues loaded = null;
-        while (true) {
-            Duration next = loaded == null ? wait : Duration.ZERO;
-            JsonNode response = client.poll(
-                    source.namespaceApiPath() + "/changes?after=" + zxid + "&waitMs=" + next.toMillis(), null, next);
-            if (!zxid.isEmpty()
-                    && response.path("changes").isEmpty()
-                    && !response.path("restart").asBoolean()) {
-                legacyZxid = response.path("zxid").asText();
-                break;
-            }
-            // The pages of a large namespace are consistent only if nothing changed while they were read.
-            loaded = RemoteValues.read(client, source);
-            requireReadable(client, missing(heldKeys(), byFullKey(loaded)));
-            zxid = loaded.isAbsent() ? response.path("zxid").asText() : loaded.zxid();
-        }
-        if (loaded != null) {
-            install(loaded);
-        }
     }
 
     private SortedMap<String, RemoteValues.Value> byFullKey(RemoteValues published) {
@@ -332,9 +282,8 @@ final class InstanceSubscription {
         ClientCredentials previous = previousIdentity(registeredWith);
         ApiClient client = previous == null ? registeredWith : registeredWith.withCredentials(previous);
         ObjectNode body = request().put("pending", true).put("closed", closed).set("rejected", lastRejected);
-        FutureTask<JsonNode> closing =
-                new FutureTask<>(() -> client.poll(source.namespaceApiPath() + "/subscriptions", body, Duration.ZERO));
-        ForkJoinPool.commonPool().execute(closing);
+        Future<JsonNode> closing = Background.start(
+                "deregister", () -> client.poll(source.namespaceApiPath() + "/subscriptions", body, Duration.ZERO));
         try {
             closing.get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

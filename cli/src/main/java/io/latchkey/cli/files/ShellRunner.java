@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ProcessTree;
@@ -28,22 +29,20 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         CommandJvmOptions.restoreVariables(shell);
         shell.environment().putAll(environment);
         Process process = shell.start();
-        if (LONG.compareTo(atMost) < 0) {
-            CompletableFuture.delayedExecutor(LONG.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> {
-                        if (process.isAlive()) {
-                            output.accept("the command is still running; it will be terminated after " + limit());
-                        }
-                    });
+        return Background.supply("shell", () -> supervise(process));
+    }
+
+    private int supervise(Process process) throws InterruptedException {
+        Duration left = atMost;
+        if (LONG.compareTo(atMost) < 0 && !process.waitFor(LONG)) {
+            output.accept("the command is still running; it will be terminated after " + limit());
+            left = atMost.minus(LONG);
         }
-        return process.onExit()
-                .orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionallyCompose(timeout -> {
-                    output.accept(
-                            "terminating the command after " + limit() + "; raise --exec-timeout to allow more time");
-                    return ProcessTree.terminate(process).thenCompose(done -> process.onExit());
-                })
-                .thenApply(Process::exitValue);
+        if (!process.waitFor(left)) {
+            output.accept("terminating the command after " + limit() + "; raise --exec-timeout to allow more time");
+            ProcessTree.terminate(process);
+        }
+        return process.waitFor();
     }
 
     private String limit() {

@@ -59,9 +59,11 @@ record SingleFileExport(ApiClient client, KeyName from, Consumer<String> notes) 
         }
         String text = ValueFormatter.text(values.get(suffix));
         if (text == null) {
-            throw new CliException("cannot write the binary value of "
-                    + new KeyName(from.namespace(), from.key() + suffix)
-                    + " to standard output; specify a directory or a zip archive");
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "cannot write the binary value of "
+                            + new KeyName(from.namespace(), from.key() + suffix)
+                            + " to standard output; specify a directory or a zip archive");
         }
         return text;
     }

@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.ApiOptions;
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -150,8 +150,7 @@ public final class SyncCommand extends ClientCommand {
     private static void stop(Thread command, CompletableFuture<Boolean> stopped) {
         if (!stopped.isDone()) {
             command.interrupt();
-            stopped.completeOnTimeout(false, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            Background.endAfter(stopped, STOP_TIMEOUT).join();
         }
     }
 

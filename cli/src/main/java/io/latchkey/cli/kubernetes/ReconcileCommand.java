@@ -86,6 +86,7 @@ public final class ReconcileCommand extends AdminCommand {
         } else if (!name.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
             throw usageError("invalid StatefulSet name '" + name + "'; it must be a DNS label");
         }
+        client(); // Fails for an unusable credential file, which a watch would otherwise take for an outage.
         StatefulSetClient set = new StatefulSetClient(context().environment(), name);
         if (readyFile != null) {
             watch(set, readyFile);
@@ -201,19 +202,24 @@ public final class ReconcileCommand extends AdminCommand {
     }
 
     private void perform(Step step, StatefulSetClient set) throws InterruptedException {
-        if (step instanceof Step.Evict evict) {
-            set.evict(evict.pod());
-            report("evicted pod " + set.podName(evict.pod().serverId()));
-        } else if (step instanceof Step.TransferLeadership transfer) {
-            send("POST", "/cluster/leader", Map.of());
-            report("transferred the leadership from server " + transfer.from());
-        } else if (step instanceof Step.SetMembers change) {
-            List<Map<String, Object>> members = change.ids().stream()
-                    .map(id -> Map.<String, Object>of(
-                            "serverId", id, "address", set.podName(id) + "." + name + "-servers:" + PEER_PORT))
-                    .toList();
-            send("PUT", MEMBERS, Map.of("If-Match", "\"" + change.version() + "\""), Map.of("members", members));
-            report("set the members to " + change.ids());
+        switch (step) {
+            case Step.Evict(Pod pod) -> {
+                set.evict(pod);
+                report("evicted pod " + set.podName(pod.serverId()));
+            }
+            case Step.TransferLeadership(int from) -> {
+                send("POST", "/cluster/leader", Map.of());
+                report("transferred the leadership from server " + from);
+            }
+            case Step.SetMembers(int version, List<Integer> ids) -> {
+                List<Map<String, Object>> members = ids.stream()
+                        .map(id -> Map.<String, Object>of(
+                                "serverId", id, "address", set.podName(id) + "." + name + "-servers:" + PEER_PORT))
+                        .toList();
+                send("PUT", MEMBERS, Map.of("If-Match", "\"" + version + "\""), Map.of("members", members));
+                report("set the members to " + ids);
+            }
+            case Step.Done _, Step.Wait _ -> {}
         }
     }
 

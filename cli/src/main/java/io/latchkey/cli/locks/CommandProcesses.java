@@ -1,17 +1,16 @@
 package io.latchkey.cli.locks;
 
+import io.latchkey.cli.support.Background;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,7 +28,7 @@ final class CommandProcesses {
     private static final long POLL_MILLIS_MIN = 5;
     private static final long POLL_MILLIS_MAX = 200;
     /** A killed process has stopped, but appears alive until its parent reaps it, which may never happen. */
-    private static final long REAP_MILLIS = 1_000;
+    private static final Duration REAP_TIME = Duration.ofSeconds(1);
     /** The position in {@code /proc/PID/stat}, counted from the end of the program's name. */
     private static final int SESSION_FIELD = 4;
 
@@ -73,7 +72,7 @@ final class CommandProcesses {
         Consumer<List<ProcessHandle>> kill =
                 all -> all.stream().filter(each -> !each.destroyForcibly()).forEach(denied::add);
         kill.accept(known);
-        awaitExit(new CompletableFuture<>().completeOnTimeout(true, REAP_MILLIS, TimeUnit.MILLISECONDS), kill);
+        awaitExit(Background.endAfter(new CompletableFuture<>(), REAP_TIME), kill);
         return known.stream().filter(denied::contains).toList();
     }
 
@@ -81,23 +80,11 @@ final class CommandProcesses {
             throws InterruptedException {
         boolean elapsed = false;
         for (long pause = POLL_MILLIS_MIN; !known.isEmpty() && !elapsed; pause = Math.min(2 * pause, POLL_MILLIS_MAX)) {
-            elapsed = completesWithin(limit, pause);
+            elapsed = Background.completesWithin(limit, pause);
             List<ProcessHandle> before = known;
             if (refresh() && !known.equals(before)) {
                 onChange.accept(known);
             }
-        }
-    }
-
-    /** Waits for a future that never fails. */
-    static boolean completesWithin(CompletableFuture<?> event, long millis) throws InterruptedException {
-        try {
-            event.get(millis, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("timers and the exit and loss futures never fail", e);
         }
     }
 

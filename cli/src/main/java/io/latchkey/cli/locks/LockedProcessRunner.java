@@ -1,5 +1,6 @@
 package io.latchkey.cli.locks;
 
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
@@ -127,14 +128,15 @@ public final class LockedProcessRunner implements AutoCloseable {
     private int follow(Running current) throws InterruptedException {
         ChildCommand child = current.child();
         HeldResource held = current.held();
-        await(child, CompletableFuture.anyOf(child.process().onExit(), held.lost()));
+        CompletableFuture<Integer> exit = Background.exitOf(child.process());
+        await(child, CompletableFuture.anyOf(exit, held.lost()));
         if (!held.lost().isDone()) {
             return finish(current);
         }
         String lost = "LOST " + held.what() + " (" + held.lost().join() + "): ";
         if (options.onLost == LockedProcessOptions.OnLost.warn) {
             output.accept(lost + "another client may hold it now");
-            await(child, child.process().onExit());
+            await(child, exit);
             return finish(current);
         }
         output.accept(lost + "terminating the command"
@@ -147,7 +149,7 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     private void await(ChildCommand child, CompletableFuture<?> event) throws InterruptedException {
-        while (!CommandProcesses.completesWithin(event, SAMPLE_MILLIS)) {
+        while (!Background.completesWithin(event, SAMPLE_MILLIS)) {
             lock.lock();
             try {
                 child.processes.sample(child.process().toHandle());
@@ -178,17 +180,15 @@ public final class LockedProcessRunner implements AutoCloseable {
         lock.lock();
         try {
             if (!current.child().ended) {
-                CompletableFuture<Boolean> graceEnd = endAfter(new CompletableFuture<>(), options.killAfter);
-                var unused = current.held().lost().thenCompose(reason -> endAfter(graceEnd, current.killAfterLoss()));
+                CompletableFuture<Boolean> graceEnd = Background.endAfter(new CompletableFuture<>(), options.killAfter);
+                var unused = current.held()
+                        .lost()
+                        .thenCompose(reason -> Background.endAfter(graceEnd, current.killAfterLoss()));
                 current.child().stop(graceEnd).forEach(this::reportSurvivor);
             }
         } finally {
             lock.unlock();
         }
-    }
-
-    private static CompletableFuture<Boolean> endAfter(CompletableFuture<Boolean> period, Duration time) {
-        return period.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void reportSurvivor(ProcessHandle survivor) {
@@ -424,13 +424,14 @@ public final class LockedProcessRunner implements AutoCloseable {
                     }
                     lines.add(line);
                 }
-                List<ProcessHandle> all = lines.stream()
-                        .skip(Math.max(0, lines.size() - 1))
+                List<ProcessHandle> all = lines.reversed().stream()
+                        .limit(1)
                         .flatMap(line -> Stream.of(line.split(" ", -1)))
                         .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
                         .toList();
                 Duration grace = Duration.ofSeconds(lines.size() > 1 ? 0 : Long.parseLong(args[0]));
-                new CommandProcesses(args[1], all).terminate(endAfter(new CompletableFuture<>(), grace), left -> {});
+                new CommandProcesses(args[1], all)
+                        .terminate(Background.endAfter(new CompletableFuture<>(), grace), left -> {});
             }
 
             /**

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,12 +49,7 @@ final class MergedLockHistory {
                 if (e instanceof AccessDeniedException && merged.servers.isEmpty()) {
                     throw e;
                 }
-                failures.add(
-                        e.exitCode() == ExitCode.NOT_FOUND
-                                ? new CliException(
-                                        ExitCode.NOT_FOUND,
-                                        "the server's release has no lock history; upgrade it, or specify another server with --api")
-                                : e);
+                failures.add(e);
             }
         }
         if (merged.servers.isEmpty()) {
@@ -91,7 +85,7 @@ final class MergedLockHistory {
             page.path("holds").forEach(hold -> holds.merge(hold, (ObjectNode) hold, MergedLockHistory::combine));
             nowMs = page.path("nowMs").asLong();
         }
-        more |= pages.get(pages.size() - 1).has("next");
+        more |= pages.getLast().has("next");
     }
 
     private boolean isComplete() {

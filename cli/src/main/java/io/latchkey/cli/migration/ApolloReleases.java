@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.HttpClients;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.TextExchange;
@@ -26,10 +27,7 @@ public final class ApolloReleases {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(WAIT)
-            .build();
+    private final HttpClient http = HttpClients.withTls(WAIT, null);
     private final String service;
 
     /** Whether the service has returned any release. */

@@ -1,12 +1,13 @@
 package io.latchkey.cli.server;
 
-import io.latchkey.server.settings.ConfigException;
-import io.latchkey.server.settings.SettingVariables;
-import io.latchkey.server.settings.Setting;
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
 import io.latchkey.compat.CompatProtocol;
+import io.latchkey.server.settings.ConfigException;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.SettingVariables;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,7 +84,8 @@ public final class DevCommand extends ClientCommand {
     @Override
     protected int run() throws InterruptedException {
         try {
-            for (Setting<?> setting : SettingVariables.read(context().environment()).keySet()) {
+            for (Setting<?> setting :
+                    SettingVariables.read(context().environment()).keySet()) {
                 printNote("WARNING: ignoring " + setting.variable() + ", which applies only to 'latchkey server'");
             }
         } catch (ConfigException e) {
@@ -290,7 +292,7 @@ public final class DevCommand extends ClientCommand {
                 builder.environment().keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
                 Process process = builder.start();
                 running.put(node, new Running(process, System.nanoTime()));
-                var unused = process.onExit().thenRun(() -> ends.offer(node));
+                var _ = Background.exitOf(process).thenRun(() -> ends.offer(node));
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot start server " + node.id() + ": " + e.getMessage(), e);
             } finally {

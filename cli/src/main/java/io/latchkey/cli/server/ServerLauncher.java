@@ -1,6 +1,7 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.ProcessContext;
@@ -19,7 +20,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +34,8 @@ import org.slf4j.LoggerFactory;
  * @param output receives the configuration errors, line by line
  */
 public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> output) {
+    private static final long PARENT_POLL_MILLIS = 300;
+
     /** Not a constant, because every command calls {@link #runIfSimple}, and most never initialize logging. */
     private static Logger log() {
         return LoggerFactory.getLogger(ServerLauncher.class);
@@ -106,12 +111,18 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
         Long parent = arguments.parent();
         if (parent == null) {
             return new CompletableFuture<>();
-        } else if (parent == ServerArguments.STANDARD_INPUT) {
-            return CompletableFuture.runAsync(this::readToEnd);
         }
-        return ProcessHandle.of(parent)
-                .<CompletableFuture<?>>map(ProcessHandle::onExit)
-                .orElseGet(() -> CompletableFuture.completedFuture(null));
+        return Background.supply("parent", () -> {
+            if (parent == ServerArguments.STANDARD_INPUT) {
+                readToEnd();
+                return true;
+            }
+            Optional<ProcessHandle> process = ProcessHandle.of(parent);
+            while (process.isPresent() && process.get().isAlive()) {
+                TimeUnit.MILLISECONDS.sleep(PARENT_POLL_MILLIS);
+            }
+            return true;
+        });
     }
 
     private void readToEnd() {

@@ -136,7 +136,7 @@ final class ApiTransport {
         CliException declined = null;
         byte[] body = call.body();
         int bodyBytes = body == null ? 0 : body.length;
-        URI last = nodes.get(nodes.size() - 1);
+        URI last = nodes.getLast();
         CliException error = new CliException(ExitCode.UNAVAILABLE, ConnectionFailures.noServerReachable(this.nodes));
         for (URI node : nodes) {
             Duration wait = call.delay()
@@ -158,6 +158,9 @@ final class ApiTransport {
                     return content;
                 }
                 error = ProblemResponses.toFailure(node, response.statusCode(), content);
+                if (call.method().equals("GET")) {
+                    error = ProblemResponses.asUsageError(error);
+                }
                 String type = content.path("type").asText().replaceFirst(".*:", "");
                 if (isDeclined(type, response.request())) {
                     electing |= type.equals(NOT_SERVING);

@@ -2,15 +2,14 @@ package io.latchkey.cli.support;
 
 import java.io.Serial;
 import java.net.URI;
-import java.util.regex.Pattern;
 
 /** Thrown when the server requires authentication and the command has no credentials. */
 public final class AuthenticationRequiredException extends AccessDeniedException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** How current and earlier servers start the response to a request without credentials. */
-    private static final Pattern NO_CREDENTIALS = Pattern.compile("authentication required|sign in first");
+    /** Starts the response to a request without credentials. */
+    private static final String NO_CREDENTIALS = "authentication required";
 
     private final URI node;
     private final String detail;
@@ -18,8 +17,8 @@ public final class AuthenticationRequiredException extends AccessDeniedException
     /** Appends advice to the server's message. */
     AuthenticationRequiredException(URI node, String detail, String keyFile) {
         super(
-                (NO_CREDENTIALS.matcher(detail).lookingAt() ? "authentication required" : detail)
-                        + "; run 'latchkey login --api " + node + "', or pass --token-file FILE or --user NAME",
+                (detail.startsWith(NO_CREDENTIALS) ? NO_CREDENTIALS : detail) + "; run 'latchkey login --api " + node
+                        + "', or pass --token-file FILE or --user NAME",
                 node,
                 keyFile);
         this.node = node;

@@ -3,6 +3,7 @@ package io.latchkey.cli.support;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -18,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -131,14 +133,14 @@ public final class ChangeStream {
             request.header("Last-Event-ID", lastId);
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        var unused = transport
-                .http
-                .sendAsync(request.build(), info -> receiver(requested, info, lines, answered))
-                .whenComplete((response, failure) -> {
-                    if (failure != null) {
-                        answered.completeExceptionally(failure);
-                    }
-                });
+        lines.exchange = Background.start("events", () -> {
+            try {
+                transport.http.send(request.build(), info -> receiver(requested, info, lines, answered));
+                return true;
+            } catch (IOException e) {
+                return answered.completeExceptionally(e);
+            }
+        });
         try {
             answered.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -255,14 +257,13 @@ public final class ChangeStream {
     private String unreachable(Exception e) {
         URI requested = transport.nodes.get(node);
         Throwable cause = root(e);
-        String error = cause instanceof ConnectException
-                ? ConnectionFailures.noServerReachable(List.of(requested))
-                : cause instanceof SSLHandshakeException untrusted
-                        ? ConnectionFailures.untrusted(requested, untrusted)
-                        : cause instanceof TimeoutException || cause instanceof HttpTimeoutException
-                                ? requested + " is not responding"
-                                : (cause instanceof ProxyResponseException ? "" : requested + ": ")
-                                        + cause.getMessage();
+        String error = switch (cause) {
+            case ConnectException _ -> ConnectionFailures.noServerReachable(List.of(requested));
+            case SSLHandshakeException untrusted -> ConnectionFailures.untrusted(requested, untrusted);
+            case TimeoutException _, HttpTimeoutException _ -> requested + " is not responding";
+            case ProxyResponseException page -> String.valueOf(page.getMessage());
+            default -> requested + ": " + cause.getMessage();
+        };
         boolean lastNode = node == transport.nodes.size() - 1;
         if (!everConnected && lastNode && System.nanoTime() - beginNanos >= initialRetryNanos) {
             throw new CliException(ExitCode.UNAVAILABLE, error);
@@ -309,6 +310,7 @@ public final class ChangeStream {
 
         private final BlockingQueue<Line> queue = new LinkedBlockingQueue<>(BUFFERED_LINES_MAX + 1);
         private volatile Flow.@Nullable Subscription subscription;
+        private @Nullable Future<?> exchange;
 
         @Override
         public void onSubscribe(Flow.Subscription subscription) {
@@ -347,6 +349,9 @@ public final class ChangeStream {
             Flow.Subscription current = subscription;
             if (current != null) {
                 current.cancel();
+            }
+            if (exchange != null) {
+                exchange.cancel(true);
             }
         }
     }

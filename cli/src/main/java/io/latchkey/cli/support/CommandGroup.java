@@ -10,7 +10,7 @@ public abstract class CommandGroup extends ClientCommand {
     @Override
     protected final int run() {
         List<String> words = new ArrayList<>(spec().subcommands().keySet());
-        String last = words.remove(words.size() - 1);
+        String last = words.removeLast();
         throw usageError("missing subcommand: " + String.join(", ", words) + " or " + last);
     }
 }

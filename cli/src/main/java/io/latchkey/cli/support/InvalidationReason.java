@@ -14,16 +14,7 @@ enum InvalidationReason {
         return switch (problem.path("reason").asText()) {
             case "expired" -> EXPIRED;
             case "authentication-enabled" -> AUTHENTICATION_ENABLED;
-            case "" -> ofEarlierServer(problem.path("detail").asText());
             default -> REVOKED;
         };
-    }
-
-    /** Earlier servers report the reason only as text. */
-    private static InvalidationReason ofEarlierServer(String detail) {
-        if (detail.startsWith("authentication is now required")) {
-            return AUTHENTICATION_ENABLED;
-        }
-        return detail.contains("has expired") ? EXPIRED : REVOKED;
     }
 }

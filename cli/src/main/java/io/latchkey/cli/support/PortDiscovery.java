@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.client.session.ConnectString;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -147,7 +146,7 @@ public final class PortDiscovery {
             try {
                 servers.add(node.getHost() + ":" + port(api, node, tls));
             } catch (CliException e) {
-                if (servers.length() == 0 && node.equals(nodes.get(nodes.size() - 1))) {
+                if (servers.length() == 0 && node.equals(nodes.getLast())) {
                     throw e;
                 }
             }
@@ -161,23 +160,15 @@ public final class PortDiscovery {
     }
 
     private static int port(ApiOptions api, URI node, boolean tls) throws InterruptedException {
-        int port = ports(api, node).path(tls ? "clientTls" : "client").asInt(-1);
+        int port = api.client(List.of(node))
+                .get("/ports")
+                .path(tls ? "clientTls" : "client")
+                .asInt(-1);
         if (port < 0) {
             throw new CliException("locks require a client port " + (tls ? "with" : "without") + " TLS, but " + node
                     + " has none; set " + (tls ? "client.tlsPort" : "client.port")
                     + " on that server, or specify another with --server");
         }
         return port;
-    }
-
-    private static JsonNode ports(ApiOptions api, URI node) throws InterruptedException {
-        try {
-            return api.client(List.of(node)).get("/ports");
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) { // An earlier release.
-                return ApiClient.object().put("client", ConnectString.DEFAULT_PORT);
-            }
-            throw e;
-        }
     }
 }

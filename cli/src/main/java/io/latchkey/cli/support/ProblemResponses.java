@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 
 /** Converts the error responses of the HTTP API to command failures. */
-final class ProblemResponses {
+public final class ProblemResponses {
     private ProblemResponses() {}
 
     /** Converts an RFC 9457 problem to a command failure. */
@@ -26,9 +26,6 @@ final class ProblemResponses {
         if (status == 403) {
             return new AccessDeniedException(detail);
         }
-        if (status == 405) {
-            return new UnsupportedMethodException(detail);
-        }
         if (problem.has("longestMs")) {
             return tokenOutlivesParent(problem.path("longestMs").asLong());
         }
@@ -39,8 +36,14 @@ final class ProblemResponses {
             case 502, 503, 504 -> ExitCode.UNAVAILABLE;
             default -> ExitCode.FAILED;
         };
-        return new ProblemResponseException(
-                exitCode, status, UnsupportedReason.of(problem), otherScheme ? node + ": " + detail : detail);
+        return new ProblemResponseException(exitCode, status, otherScheme ? node + ": " + detail : detail);
+    }
+
+    /** For a request that has no content except the command's arguments, which a bad request then proves invalid. */
+    public static CliException asUsageError(CliException failure) {
+        return failure instanceof ProblemResponseException problem && problem.isBadRequest()
+                ? new CliException(ExitCode.USAGE, String.valueOf(failure.getMessage()))
+                : failure;
     }
 
     /** Reports that a new token would outlive the token used to create it. */

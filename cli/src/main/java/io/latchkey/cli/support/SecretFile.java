@@ -18,7 +18,8 @@ public final class SecretFile {
     /** Reads a token, trimming whitespace. Accepts UTF-16, in which Windows PowerShell redirects output. */
     static String token(Path file) {
         if (AccessToken.parse(file.toString().strip()) != null) {
-            throw new CliException("the token file must be a path, but is an access token; use $LATCHKEY_TOKEN");
+            throw new CliException(
+                    ExitCode.USAGE, "the token file must be a path, but is an access token; use $LATCHKEY_TOKEN");
         }
         String what = "the token";
         byte[] bytes;

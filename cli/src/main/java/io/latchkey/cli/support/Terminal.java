@@ -31,9 +31,6 @@ public final class Terminal {
         return password;
     }
 
-    /**
-     * Java 22 to 24 provide a console even without a terminal, which would read standard input and reach its end.
-     */
     @SuppressWarnings("SystemConsoleNull")
     private static Console console(String otherwise) {
         Console console = System.console();

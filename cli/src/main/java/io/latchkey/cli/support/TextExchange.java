@@ -9,8 +9,8 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -26,7 +26,8 @@ public final class TextExchange {
     public static HttpResponse<String> send(HttpClient http, HttpRequest.Builder request, Duration wait)
             throws IOException, InterruptedException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        CompletableFuture<HttpResponse<String>> response = http.sendAsync(
+        Future<HttpResponse<String>> response = HttpClients.send(
+                http,
                 request.timeout(wait).build(),
                 head -> BodySubscribers.mapping(
                         BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(body::writeBytes)),

@@ -184,7 +184,7 @@ class ImportExportTest {
         server.runOk("put", "slash/db/url", "jdbc:a");
         Path zip = dir.resolve("slash.zip");
 
-        assertFails(server.run("export", source, zip.toString()), ExitCode.FAILED, source + "/");
+        assertFails(server.run("export", source, zip.toString()), ExitCode.USAGE, source + "/");
         assertThat(zip).doesNotExist();
         assertFails(server.run("export", source, dir.resolve("slash").toString()), ExitCode.FAILED, source + "/");
     }

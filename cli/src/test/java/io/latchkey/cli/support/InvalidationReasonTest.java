@@ -14,17 +14,8 @@ class InvalidationReasonTest {
 
     @ParameterizedTest
     @EnumSource(Invalidation.class)
-    void the_code_takes_precedence_over_the_text(Invalidation sent) {
-        assertThat(InvalidationReason.of(
-                        ApiClient.object().put("reason", sent.code()).put("detail", "it has expired")))
-                .isEqualTo(expected(sent));
-    }
-
-    /** Released CLIs match the same text. */
-    @ParameterizedTest
-    @EnumSource(Invalidation.class)
-    void the_text_alone_gives_the_same_reason(Invalidation sent) {
-        assertThat(InvalidationReason.of(ApiClient.object().put("detail", sent.message())))
+    void every_code_of_the_server_has_its_reason(Invalidation sent) {
+        assertThat(InvalidationReason.of(ApiClient.object().put("reason", sent.code())))
                 .isEqualTo(expected(sent));
     }
 }

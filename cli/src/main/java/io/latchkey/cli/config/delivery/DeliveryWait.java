@@ -102,11 +102,6 @@ public final class DeliveryWait {
                 .valueStream()
                 .mapToLong(instance -> instance.path("sinceMs").asLong())
                 .reduce(report.path("timeMs").asLong(), Math::max);
-        if (strict && !report.has(UNCONFIRMED)) {
-            throw new CliException(
-                    "the change was published, but --strict cannot verify it: this server does not report"
-                            + " unconfirmed changes; upgrade the server or omit --strict");
-        }
         while (isInProgress(report, startMs + waitedMs) && waitedMs < atMost.toMillis()) {
             String next = DeliveryCommand.next(report, POLL_MS);
             report = client.awaitingNewToken(atMost.minusMillis(waitedMs), () -> change.fetch(client, next));

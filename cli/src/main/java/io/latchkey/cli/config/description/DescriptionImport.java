@@ -5,7 +5,6 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
-import io.latchkey.cli.support.UnsupportedReason;
 import io.latchkey.server.config.description.DescriptionText;
 import java.io.PrintWriter;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Stores the descriptions of imported, copied or restored keys, after their values. It reports every text that it does
- * not store in full. A cluster that predates descriptions causes only a warning, so that these commands work during an upgrade.
+ * not store in full.
  *
  * @param overwrite whether to replace the descriptions that keys already have
  */
@@ -41,10 +40,8 @@ public record DescriptionImport(
             if (e.isTemporary()) {
                 throw new CliException(e.exitCode(), message);
             }
-            boolean unsupported =
-                    e instanceof KeyDescriptions.UnsupportedException || UnsupportedReason.FEATURE_LEVEL.caused(e);
-            notes.accept((unsupported ? "WARNING: " : "") + message);
-            return unsupported ? ExitCode.OK : e.exitCode();
+            notes.accept(message);
+            return e.exitCode();
         }
     }
 
@@ -78,10 +75,7 @@ public record DescriptionImport(
 
     private void storeDifferences(KeyName to, Map<String, String> texts) throws InterruptedException {
         KeyDescriptions target = new KeyDescriptions(client, to);
-        Map<String, String> current = target.readIfSupported();
-        if (current == null) {
-            throw new KeyDescriptions.UnsupportedException();
-        }
+        Map<String, String> current = target.read();
         Map<String, String> changed = new TreeMap<>(texts);
         current.forEach(changed::remove);
         List<String> conflicts =

@@ -4,14 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.UnsupportedReason;
-import java.io.Serial;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,31 +18,12 @@ import org.jspecify.annotations.Nullable;
 public record KeyDescriptions(ApiClient client, KeyName prefix) {
     private static final int BATCH_KEYS = 200;
 
-    /** The responding server predates descriptions. */
-    static final class UnsupportedException extends CliException {
-        @Serial
-        private static final long serialVersionUID = 1L;
-
-        UnsupportedException() {
-            super("the server is too old to store descriptions; upgrade it");
-        }
-    }
-
-    /** Returns the descriptions by key, including those of deleted keys. An earlier server has none. */
+    /** Returns the descriptions by key, including those of deleted keys. The namespace need not exist. */
     public Map<String, String> read() throws InterruptedException {
-        return Objects.requireNonNullElse(readIfSupported(), Map.of());
-    }
-
-    /** Returns null if the server is too old. */
-    @Nullable
-    Map<String, String> readIfSupported() throws InterruptedException {
         Map<String, String> byKey = new TreeMap<>();
         String after = "";
         do {
-            JsonNode page = page(after.isEmpty() ? "" : "?after=" + KeyName.encode(after));
-            if (page == null) {
-                return null;
-            }
+            JsonNode page = client.get(path() + (after.isEmpty() ? "" : "?after=" + KeyName.encode(after)));
             for (JsonNode one : page.path("descriptions")) {
                 String key = one.path("key").asText();
                 if (key.startsWith(prefix.key())) {
@@ -63,23 +39,8 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
 
     /** Returns the description of one key, or an empty string. */
     String get(String key) throws InterruptedException {
-        JsonNode page = page("?key=" + KeyName.encode(prefix.key() + key));
-        if (page == null) {
-            throw new UnsupportedException();
-        }
+        JsonNode page = client.get(path() + "?key=" + KeyName.encode(prefix.key() + key));
         return page.path("descriptions").path(0).path("description").asText("");
-    }
-
-    /** The listing does not require the namespace to exist, so only an earlier server responds with 404. */
-    private @Nullable JsonNode page(String query) throws InterruptedException {
-        try {
-            return client.get(path() + query);
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) {
-                return null;
-            }
-            throw e;
-        }
     }
 
     /** @param expected the descriptions that the keys must still have, or null to replace any */
@@ -95,11 +56,7 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
                     change.put("ifDescription", expected.getOrDefault(key, ""));
                 }
             }
-            try {
-                client.sendJson("POST", path(), body);
-            } catch (CliException e) {
-                throw UnsupportedReason.UNKNOWN_PATH.caused(e) ? new UnsupportedException() : e;
-            }
+            client.sendJson("POST", path(), body);
         }
     }
 

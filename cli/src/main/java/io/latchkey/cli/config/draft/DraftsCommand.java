@@ -19,7 +19,6 @@ import io.latchkey.cli.config.value.PropertyPreview;
 import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
-import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.Json;
@@ -57,15 +56,6 @@ import picocli.CommandLine.Parameters;
             "  latchkey drafts publish orders -m 'Black Friday'"
         })
 public final class DraftsCommand extends CommandGroup {
-    /** Returns a draft, after checking that the server can act on its review request as a whole. */
-    private static JsonNode storedRequest(ApiClient client, KeyName key) throws InterruptedException {
-        JsonNode draft = client.get(key.apiPath("drafts"));
-        if (!draft.has("requestRevision")) {
-            throw new CliException("the server does not store review requests; upgrade it, or omit the option");
-        }
-        return draft;
-    }
-
     @Command(
             name = "save",
             description =
@@ -133,7 +123,7 @@ public final class DraftsCommand extends CommandGroup {
             }
             if (companion != null) {
                 query += "&request="
-                        + KeyName.encode(storedRequest(client(), new KeyName(name.namespace(), companion))
+                        + KeyName.encode(client().get(new KeyName(name.namespace(), companion).apiPath("drafts"))
                                 .path("request")
                                 .asText());
             }
@@ -361,7 +351,7 @@ public final class DraftsCommand extends CommandGroup {
             KeyName name = KeyName.parse(key);
             String query = whole
                     ? "?requestRevision="
-                            + storedRequest(client(), name)
+                            + client().get(name.apiPath("drafts"))
                                     .path("requestRevision")
                                     .asText()
                     : "";

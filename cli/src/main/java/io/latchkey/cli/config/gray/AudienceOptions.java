@@ -50,9 +50,7 @@ public final class AudienceOptions {
         }
         body.set("labels", Json.tree(labels));
         body.set("addresses", Json.tree(addresses));
-        if (!instances.isEmpty()) { // older servers reject the field
-            body.set("instances", Json.tree(instances));
-        }
+        body.set("instances", Json.tree(instances));
         return body.put("percent", percent);
     }
 }

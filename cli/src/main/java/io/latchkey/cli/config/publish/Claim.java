@@ -25,7 +25,7 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
         return keys == null || keys.contains(key);
     }
 
-    /** An earlier server or a full namespace rejects the claim, which must not prevent the job. */
+    /** A full namespace rejects the claim, which must not prevent the job. */
     Claim acquire(ApiClient client) throws InterruptedException {
         try {
             return new Claim(
@@ -37,11 +37,7 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
             if (e.exitCode() == ExitCode.UNAVAILABLE) {
                 throw e;
             }
-            return new Claim(
-                    namespace,
-                    keys,
-                    0,
-                    e.exitCode() == ExitCode.NOT_FOUND ? "the server is too old" : String.valueOf(e.getMessage()));
+            return new Claim(namespace, keys, 0, String.valueOf(e.getMessage()));
         }
     }
 

@@ -49,7 +49,7 @@ final class GateCheckOption {
         shell.environment().put("ROLLOUT_CANARIES", RolloutReport.canaries(rollout));
         try {
             Process process = shell.start();
-            Thread onSignal = new Thread(() -> ProcessTree.terminate(process).join(), "latchkey-check-shutdown");
+            Thread onSignal = new Thread(() -> ProcessTree.terminate(process), "latchkey-check-shutdown");
             Runtime.getRuntime().addShutdownHook(onSignal);
             process.getOutputStream().close();
             try (BufferedReader output = process.inputReader()) {

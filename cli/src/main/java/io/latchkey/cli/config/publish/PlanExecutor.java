@@ -88,27 +88,16 @@ public final class PlanExecutor {
                 lengths.put(step.key(), value == null ? null : Integer.valueOf(value.length));
             }
         }
-        String unchecked = plan.to().namespace() + ": limits and retention cannot be checked, because ";
         if (ReleaseParts.utf8Length(body) > ReleaseParts.BODY_MAX) {
             return PreflightReport.irreversibleBecause(
-                    unchecked + "the key names exceed " + ReleaseParts.BODY_MAX + " bytes");
+                    plan.to().namespace() + ": limits and retention cannot be checked, because the key names exceed "
+                            + ReleaseParts.BODY_MAX + " bytes");
         }
-        PreflightReport report;
         try {
-            report = PreflightReport.request(publisher.client(), plan.to(), body);
+            return PreflightReport.request(publisher.client(), plan.to(), body);
         } catch (CliException e) {
             throw inNamespace(plan, e);
         }
-        if (report != null) {
-            return report;
-        }
-        // Older servers silently evict deleted keys. Their other behavior is unaffected by the missing check.
-        boolean bulkDeletion =
-                parts.size() > 1 && !plan.of(ChangePlan.StepType.DELETE).isEmpty();
-        return bulkDeletion
-                ? PreflightReport.irreversibleBecause(
-                        unchecked + "the server is too old; it retains 10,000 deleted keys")
-                : PreflightReport.NONE;
     }
 
     /** Executes plans whose preflight report has been enforced. */

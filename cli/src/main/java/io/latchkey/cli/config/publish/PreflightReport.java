@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the server predicts about a bulk operation before its first write.
@@ -30,42 +29,16 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
     /**
      * Runs the check.
      *
-     * @return null if the server is too old to support it
      * @throws CliException if the operation would fail
      */
-    static @Nullable PreflightReport request(ApiClient client, KeyName namespace, ObjectNode body)
-            throws InterruptedException {
-        String path = namespace.namespaceApiPath() + "/preflight";
-        JsonNode report;
-        try {
-            report = client.checkWrite(path, body, SIMULATION_TIME);
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND && !isSupported(client, path)) {
-                return null;
-            }
-            throw e;
-        }
+    static PreflightReport request(ApiClient client, KeyName namespace, ObjectNode body) throws InterruptedException {
+        JsonNode report = client.checkWrite(namespace.namespaceApiPath() + "/preflight", body, SIMULATION_TIME);
         return new PreflightReport(
                 report.path("releases").asInt(),
                 report.path("changed").asInt(),
                 report.path("memoryBytes").asLong(),
                 prefixed(namespace, report.path("irreversible")),
                 prefixed(namespace, report.path("warnings")));
-    }
-
-    /** Distinguishes a missing route from a missing release: an empty check refers to nothing. */
-    private static boolean isSupported(ApiClient client, String path) throws InterruptedException {
-        ObjectNode empty = ApiClient.object();
-        empty.putArray("releases");
-        try {
-            client.checkWrite(path, empty, Duration.ZERO);
-            return true;
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) {
-                return false;
-            }
-            throw e;
-        }
     }
 
     private static List<String> prefixed(KeyName namespace, JsonNode messages) {

@@ -10,11 +10,9 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.ProblemResponseException;
 import io.latchkey.cli.support.ValueOutput;
 import java.io.PrintWriter;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -112,24 +110,7 @@ public record Publisher(
 
     /** Validates a rollout as if the one in progress had been aborted. */
     JsonNode previewReplacement(ChangeRequest request, Rollout replaced) throws InterruptedException {
-        try {
-            return post(request, request.body(by).put("dryRun", true).put("replaces", replaced.number()));
-        } catch (ProblemResponseException e) {
-            if (!e.isBadRequest()) {
-                throw e;
-            }
-        }
-        // An earlier server checks the plan before it reports the conflict, and the values only afterwards.
-        try {
-            return preview(request);
-        } catch (ProblemResponseException e) {
-            if (!String.valueOf(e.getMessage()).contains("rollout " + replaced.number() + " is in progress")) {
-                throw e;
-            }
-            ObjectNode release = (ObjectNode) preview(new ChangeRequest(request.target(), request.changes(), null));
-            release.remove("rolloutNeeded");
-            return release.setAll(Objects.requireNonNull(request.plan()).json());
-        }
+        return post(request, request.body(by).put("dryRun", true).put("replaces", replaced.number()));
     }
 
     RolloutFollower follower() {

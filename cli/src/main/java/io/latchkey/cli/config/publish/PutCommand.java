@@ -161,6 +161,7 @@ public final class PutCommand extends ApiCommand {
         byte[] bytes = bytes(file);
         if (value != null && !check.isGiven() && isFileName(name, value)) {
             throw new CliException(
+                    ExitCode.USAGE,
                     "'" + value + "' is the name of a file, but " + name + " must be a document; nothing was changed."
                             + " To publish the file, run: latchkey put " + KeyName.shellQuote(name.toString())
                             + " --file " + KeyName.shellQuote(value)

@@ -45,7 +45,7 @@ final class ReleaseParts {
                 bytes = size;
                 body = length;
             }
-            parts.get(parts.size() - 1).add(step);
+            parts.getLast().add(step);
         }
         return parts;
     }

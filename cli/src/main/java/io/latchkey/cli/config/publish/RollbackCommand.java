@@ -13,6 +13,7 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.ProblemResponses;
 import io.latchkey.cli.support.Table;
 import java.util.List;
 import java.util.Map;
@@ -119,9 +120,7 @@ public final class RollbackCommand extends ApiCommand {
         String moment = release != null ? release.toString() : at;
         List<Integer> releases = undone == null ? List.of() : undone;
         PreflightReport report = preflight(client, name, moment, releases);
-        if (report != null) {
-            report.enforce(dryRun, allowIrreversible, this::printNote);
-        }
+        report.enforce(dryRun, allowIrreversible, this::printNote);
         if (dryRun) {
             if (moment != null) {
                 RolloutCommand.active(client, name)
@@ -138,10 +137,7 @@ public final class RollbackCommand extends ApiCommand {
                     restored, warning -> printNote(warning + "; the gray releases were not restored"));
             humanOutput().println(name + ": restored its settings, drafts and gray releases, but no rollouts");
         }
-        ObjectNode body = signature.attribution().withOverride(override).body();
-        if (report != null) { // Older servers reject the field.
-            body.put("split", true);
-        }
+        ObjectNode body = signature.attribution().withOverride(override).body().put("split", true);
         if (moment != null) {
             rollBack(client, name.namespaceApiPath() + "/restore", body.put("at", moment), responses);
         }
@@ -171,8 +167,7 @@ public final class RollbackCommand extends ApiCommand {
                         Table.texts(response.path("endedRollouts"), "number").contains(rollout));
     }
 
-    private @Nullable PreflightReport preflight(
-            ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
+    private PreflightReport preflight(ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
             throws InterruptedException {
         ObjectNode body = signature.attribution().body();
         if (moment != null) {
@@ -184,7 +179,7 @@ public final class RollbackCommand extends ApiCommand {
             return PreflightReport.request(client, name, body);
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.CONFLICT || exists(client, name)) {
-                throw e;
+                throw ProblemResponses.asUsageError(e);
             }
             throw new CliException(
                     e.exitCode(),
@@ -198,11 +193,8 @@ public final class RollbackCommand extends ApiCommand {
     }
 
     private CommandResult describe(
-            KeyName name, @Nullable PreflightReport report, @Nullable String moment, List<Integer> releases)
+            KeyName name, PreflightReport report, @Nullable String moment, List<Integer> releases)
             throws InterruptedException {
-        if (report == null) {
-            throw new CliException("the server is too old to support --dry-run for a rollback; nothing was changed");
-        }
         ObjectNode json = ApiClient.object()
                 .put("namespace", name.namespace())
                 .put("changed", report.changed())

@@ -87,7 +87,7 @@ public record Rollout(JsonNode json) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
             }
-            return List.of(); // The namespace is deleted, or the server predates rollouts.
+            return List.of(); // The namespace is deleted.
         }
     }
 

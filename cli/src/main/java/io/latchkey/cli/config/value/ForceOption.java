@@ -42,7 +42,7 @@ public final class ForceOption {
         return force;
     }
 
-    /** Returns the headers to send with values, which earlier releases ignore. */
+    /** Returns the headers to send with values. */
     public Map<String, String> headers() {
         return Map.of(CHECK, force ? "warn" : "refuse");
     }

@@ -65,7 +65,7 @@ public final class ValueFormatter {
     /** Splits a text at LF and CRLF. A lone carriage return stays in its line, so that a diff shows it. */
     public static List<String> lines(String text) {
         List<String> lines = List.of(text.split("\\r?\\n", -1));
-        return lines.get(lines.size() - 1).isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+        return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 
     /** Returns the unified diff of two API values, either of which may be absent. */

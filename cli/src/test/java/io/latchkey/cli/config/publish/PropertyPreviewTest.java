@@ -169,9 +169,9 @@ class PropertyPreviewTest {
 
     @Test
     void file_name_does_not_replace_a_document() throws Exception {
-        assertFails(run("put orders/app.yaml app.yaml"), ExitCode.FAILED, "bare scalar", "--file", "--force");
-        assertFails(run("put orders/app.yaml app.yaml --at 1h"), ExitCode.FAILED, "bare scalar");
-        assertFails(server.run("put", "orders/new.yaml", file("new.yaml", LIVE)), ExitCode.FAILED, "name of a file");
+        assertFails(run("put orders/app.yaml app.yaml"), ExitCode.USAGE, "bare scalar", "--file", "--force");
+        assertFails(run("put orders/app.yaml app.yaml --at 1h"), ExitCode.USAGE, "bare scalar");
+        assertFails(server.run("put", "orders/new.yaml", file("new.yaml", LIVE)), ExitCode.USAGE, "name of a file");
         assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
         server.runOk("put", KEY, "app.yaml", "--force");
     }
@@ -215,7 +215,7 @@ class PropertyPreviewTest {
                     .doesNotContain(".old");
         }
         assertThat(run("diff @same.yaml " + KEY).exitCode()).isZero();
-        assertFails(run("apply -f @app.yaml"), ExitCode.FAILED, "latchkey put NAMESPACE --file");
+        assertFails(run("apply -f @app.yaml"), ExitCode.USAGE, "latchkey put NAMESPACE --file");
     }
 
     @Test
