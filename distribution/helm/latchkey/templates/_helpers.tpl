@@ -103,7 +103,7 @@ included, because DNS caches can return the former addresses of all pods during 
 {{- if .Values.plaintextClients -}}
 {{- $_ := set $ports "client" 2181 -}}
 {{- end -}}
-{{- if pick (.Values.settings.http | default dict) "adapters" "clientsOf" | toString | contains "nacos" -}}
+{{- if get (.Values.settings.http | default dict) "adapters" | toString | contains "nacos" -}}
 {{- $_ := set $ports "nacos" (.Values.settings | dig "http" "nacosGrpcPort" 9080) -}}
 {{- end -}}
 {{- toJson $ports -}}
@@ -146,7 +146,7 @@ securityContext:
   "http" (merge (dict "enabled" true "address" "0.0.0.0" "port" 8080 "healthPort" 8081 "adminKeyFile" "/etc/latchkey/auth/admin-key") $tls)
   "peers" (merge (dict "address" "0.0.0.0" "cluster" (include "latchkey.name" .) "secretFile" "/etc/latchkey/auth/peer-secret" "tlsCa" "/etc/latchkey/tls/ca.crt") $tls)
 -}}
-{{- if (.Values.restore).enabled -}}
+{{- if .Values.restore.enabled -}}
 {{- /* The file is deleted with its pod, so that a later loss of the volumes cannot restore an outdated backup. */ -}}
 {{- $_ := set $fixed.bootstrap "backupFile" "/tmp/restore.backup" -}}
 {{- end -}}

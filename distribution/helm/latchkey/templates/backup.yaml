@@ -1,4 +1,4 @@
-{{- if and (include "latchkey.enabled" .) (.Values.backup).enabled }}
+{{- if and (include "latchkey.enabled" .) .Values.backup.enabled }}
 {{- $name := include "latchkey.name" . }}
 {{- $claim := .Values.backup.existingClaim | default (printf "%s-backups" $name) }}
 {{- $job := list . "backup" }}

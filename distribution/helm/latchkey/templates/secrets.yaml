@@ -1,21 +1,10 @@
 {{- if include "latchkey.enabled" . -}}
 {{- /* A generated Secret belongs to the data: an upgrade reuses it, and an uninstallation keeps it with the volumes. */ -}}
 {{- $name := include "latchkey.name" . -}}
-{{- $generated := list }}
-{{- if not .Values.auth.existingSecret }}
-{{- $generated = append $generated (include "latchkey.authSecret" .) }}
-{{- end }}
-{{- if not (or .Values.tls.existingSecret .Values.tls.certManager.issuerRef) }}
-{{- $generated = append $generated (include "latchkey.tlsSecret" .) }}
-{{- end }}
+{{- $generated := not (and .Values.auth.existingSecret (or .Values.tls.existingSecret .Values.tls.certManager.issuerRef)) }}
 {{- /* With access to a cluster, even an empty list is an object. */}}
 {{- if and $generated (not (lookup "apps/v1" "StatefulSet" .Release.Namespace "")) }}
-{{- fail (printf `auth.existingSecret and tls.existingSecret must be set when the chart is rendered without access to the cluster, because each rendering would replace the generated Secrets.
-
-- New installation: create the Secrets as in docs/run/kubernetes.md#creating-the-secrets.
-- Installed from an earlier rendering: first detach its Secrets, or pruning deletes them. Then set the values to their names.
-    kubectl -n %s patch secret %s --type merge -p '{"metadata": {"labels": null, "annotations": null}}'
-- Previewing a Helm release: add --dry-run=server.` .Release.Namespace (join " " $generated)) }}
+{{- fail "auth.existingSecret and tls.existingSecret must be set when the chart is rendered without access to the cluster, because each rendering would replace the generated Secrets. Create the Secrets as in docs/run/kubernetes.md#creating-the-secrets; to preview a Helm release, add --dry-run=server" }}
 {{- end }}
 {{- if not .Values.auth.existingSecret }}
 ---

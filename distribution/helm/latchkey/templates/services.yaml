@@ -6,11 +6,11 @@ metadata:
   name: {{ $name }}
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
-  {{- with (.Values.service).annotations }}
+  {{- with .Values.service.annotations }}
   annotations: {{ toJson . }}
   {{- end }}
 spec:
-  {{- with (.Values.service).type }}
+  {{- with .Values.service.type }}
   type: {{ . }}
   {{- end }}
   selector: {{- include "latchkey.serverLabels" . | nindent 4 }}

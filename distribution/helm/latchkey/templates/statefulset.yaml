@@ -113,7 +113,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                command: [sh, -c, 'latchkey reconcile {{ $name }} --leave "$LATCHKEY_ID" & sleep {{ .Values.stopDelaySeconds | default 3 }}; wait $!']
+                command: [sh, -c, 'latchkey reconcile {{ $name }} --leave "$LATCHKEY_ID" & sleep {{ .Values.stopDelaySeconds }}; wait $!']
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/latchkey}

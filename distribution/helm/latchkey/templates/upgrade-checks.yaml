@@ -4,7 +4,7 @@
 {{- $advice := "To keep the earlier values, add --reset-then-reuse-values" }}
 
 {{- $claim := (first .spec.volumeClaimTemplates).spec }}
-{{- $size := dig "metadata" "annotations" "latchkey.io/volume-size" $claim.resources.requests.storage . }}
+{{- $size := get .metadata.annotations "latchkey.io/volume-size" }}
 {{- $class := $claim.storageClassName | default "" }}
 {{- if or (ne (toString $.Values.persistence.size) $size) (ne ($.Values.persistence.storageClass | default "") $class) }}
 {{- fail (printf "persistence must not change while the StatefulSet exists, which has size '%s' and storageClass '%s'. %s; for a larger size, see docs/run/kubernetes.md#enlarging-volumes" $size $class $advice) }}
@@ -12,16 +12,14 @@
 
 {{- $replicas := int $.Values.replicas }}
 {{- if lt $replicas (int .spec.replicas) }}
-{{- range $id := untilStep 1 (int (add1 .spec.replicas)) 1 }}
+{{- range $id := untilStep 1 (int (add1 $replicas)) 1 }}
 {{- $pod := lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" (include "latchkey.name" $) $id) }}
 {{- $ready := false }}
 {{- range dig "status" "conditions" list $pod }}
 {{- $ready = or $ready (and (eq .type "Ready") (eq .status "True")) }}
 {{- end }}
-{{- if and (le $id $replicas) (not $ready) }}
+{{- if not $ready }}
 {{- fail (printf "cannot change the number of servers to %d: server %d is down. Repair the cluster with the current number, and retry. If it was installed with the wrong number, uninstall it, which keeps the data, and install it again" $replicas $id) }}
-{{- else if and (gt $id $replicas) $ready (not (contains "--leave" (toJson $pod.spec.containers))) }}
-{{- fail (printf "cannot change the number of servers to %d: the pod of server %d is from an earlier chart. Upgrade with the current number first" $replicas $id) }}
 {{- end }}
 {{- end }}
 {{- end }}
