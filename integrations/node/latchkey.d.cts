@@ -1,4 +1,6 @@
-/** Client options. Times are in milliseconds. */
+/// <reference lib="esnext.disposable" />
+
+/** Client options. Times are in milliseconds. An unknown option is a `TypeError`. */
 export interface ClientOptions {
   /** Access token. Default: `LATCHKEY_TOKEN`. */
   token?: string;
@@ -19,8 +21,6 @@ export interface ClientOptions {
   sessionTimeout?: number;
   /** How long to retry before failing with `UnavailableError`. Default: 10,000; `Infinity` retries indefinitely. */
   retryTimeout?: number;
-  /** @deprecated Use `retryTimeout`. */
-  patience?: number;
   /** Separates locks and elections from those of other scopes; `""` for none. Default: `$LATCHKEY_SCOPE`. */
   scope?: string;
   /** Instance name, shown for locks and in the delivery status. Default: `pid@host`. */
@@ -79,7 +79,10 @@ export interface PublishOptions extends CallOptions {
 
 /** A client of one cluster. It connects on first use. Use one client per process. */
 export class Client {
-  /** @param servers comma-separated HTTP URLs. Default: `LATCHKEY_API`, then the servers in `LATCHKEY_SERVER`, then http://localhost:8080 */
+  /**
+   * Throws `TypeError` if a token or certificate file is unusable, also one from the environment.
+   * @param servers comma-separated HTTP URLs. Default: `LATCHKEY_API`, then the servers in `LATCHKEY_SERVER`, then http://localhost:8080
+   */
   constructor(servers?: string | Iterable<string>, options?: ClientOptions);
   /** Replaces the current access token or token file. */
   set token(token: string);
@@ -105,6 +108,10 @@ export class Client {
   publish(key: string, value: string | Uint8Array, options?: PublishOptions): Promise<number | null>;
   /** Cancels pending calls, releases all locks and closes all views. Idempotent; never rejects. */
   close(): Promise<void>;
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
+  /** Calls `close` at the end of a `using` block, without waiting for the servers. */
+  [Symbol.dispose](): void;
 }
 
 /** A fair distributed lock that is granted in FIFO order. Not reentrant. */
@@ -143,6 +150,10 @@ export class Lease {
   onLost(callback: (reason: string) => unknown): () => void;
   /** Releases the lock, retrying until a server confirms or the lease expires. Idempotent; never rejects. */
   release(): Promise<void>;
+  /** Calls `release` at the end of an `await using` block. Unlike `withLock`, it does not report a lost lock. */
+  [Symbol.asyncDispose](): Promise<void>;
+  /** Calls `release` at the end of a `using` block, without waiting for the servers. */
+  [Symbol.dispose](): void;
 }
 
 /** A leader election. Candidates become the leader in FIFO order. */
@@ -225,6 +236,10 @@ export class View {
   accept(key: string): void;
   /** Stops updating the view and deregisters the instance, which lets the process exit. The values remain readable. */
   close(): Promise<void>;
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void>;
+  /** Calls `close` at the end of a `using` block, without waiting for the servers. */
+  [Symbol.dispose](): void;
 }
 
 /** Base class of all errors. */

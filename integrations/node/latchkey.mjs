@@ -1,5 +1,5 @@
 /**
- * Latchkey client for distributed locks, leader election and dynamic configuration. Requires only Node.js 18 or later.
+ * Latchkey client for distributed locks, leader election and dynamic configuration. Requires only Node.js 26 or later.
  *
  *     const client = new Client("http://localhost:8080");
  *     await client.withLock("orders/42", (lease) => store.write(order, lease.token));

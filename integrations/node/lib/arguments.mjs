@@ -39,24 +39,19 @@ export function milliseconds(name, value) {
   return Math.max(0, value);
 }
 
-/** What a call does without these options. Passing them elsewhere has always been harmless, so it stays valid. */
-const LOCK_DEFAULTS = { shared: false, timeout: Infinity };
-
 /** Returns the options of a call. Throws for any that it would ignore, such as `shared` on an exclusive lock. */
 export function checkOptions(call, options, ...allowed) {
-  if (options == null || options === Infinity) return {};
+  if (options == null) return {};
   const supported = allowed.length ? `the options { ${allowed.join(", ")} }` : "no options";
   if (typeof options !== "object" || options instanceof AbortSignal) {
-    throw new TypeError(`${call} takes ${supported}, but got ${inspect(options)}`);
+    const got = typeof options === "string" ? "a string" : inspect(options); // a string can be an access token
+    throw new TypeError(`${call} takes ${supported}, but got ${got}`);
   }
   for (const [name, value] of Object.entries(options)) {
-    if (allowed.includes(name) || value === undefined || value === LOCK_DEFAULTS[name]) continue;
+    if (allowed.includes(name) || value === undefined) continue;
     const onLock = `client.lock(name, { ${name} })`;
     const place = { shared: onLock, minHold: onLock, timeout: "acquire, withLock or campaign" }[name];
     throw new TypeError(`${call} takes ${supported}, but got '${name}'${place ? `, which belongs to ${place}` : ""}`);
   }
   return options;
 }
-
-/** Returns the options argument, unless it is the index that `names.map(client.lock, client)` passes. */
-export const optionsIn = (rest) => (Array.isArray(rest[1]) ? undefined : rest[0]);

@@ -2,7 +2,7 @@
 
 import { hostname } from "node:os";
 import { inspect } from "node:util";
-import { checkOptions, milliseconds, optionsIn, splitName } from "./arguments.mjs";
+import { checkOptions, milliseconds, splitName } from "./arguments.mjs";
 import { CIPHER_PREFIX, loadCipher } from "./cipher.mjs";
 import { Cluster } from "./cluster.mjs";
 import { linked, now } from "./concurrency.mjs";
@@ -28,8 +28,7 @@ class Context {
 
   /** @param {import("../latchkey.mjs").ClientOptions} options */
   constructor(servers, options) {
-    const { sessionTimeout = 10_000, labels = {}, logger = console } = options;
-    const { patience = 10_000, retryTimeout = patience } = options;
+    const { sessionTimeout = 10_000, retryTimeout = 10_000, labels = {}, logger = console } = options;
     if (!(sessionTimeout > 0 && Number.isFinite(sessionTimeout))) {
       throw new TypeError(`sessionTimeout must be a positive number of milliseconds, but is ${sessionTimeout}`);
     }
@@ -47,9 +46,6 @@ class Context {
     /** Precedes lock and election names in requests. */
     this.scopePrefix = scope && scope + "/";
     this.logger = logger;
-    for (const name of Object.keys(options).filter((each) => !OPTIONS.includes(each) && each !== "patience")) {
-      this.log("warn", `ignoring the unknown option '${name}'; the options are ${OPTIONS.join(", ")}`);
-    }
     this.cluster = new Cluster(servers, options, sessionTimeout, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
     this.retryTimeout = milliseconds("retryTimeout", retryTimeout);
@@ -107,7 +103,6 @@ class Context {
       return await result;
     } finally {
       this.resources.delete(cancel);
-      call.dispose();
     }
   }
 
@@ -120,16 +115,16 @@ class Context {
 export class Client {
   #context;
 
-  constructor(servers, options = {}) {
-    this.#context = new Context(servers, options);
+  constructor(servers, options) {
+    this.#context = new Context(servers, checkOptions("new Client()", options, ...OPTIONS));
   }
 
   set token(token) {
     this.#context.cluster.tokens = new TokenSource(token);
   }
 
-  lock(name, ...rest) {
-    const { shared = false, minHold } = checkOptions("lock()", optionsIn(rest), "shared", "minHold");
+  lock(name, options) {
+    const { shared = false, minHold } = checkOptions("lock()", options, "shared", "minHold");
     return new Lock(this.#context, name, shared, minHold);
   }
 
@@ -138,8 +133,8 @@ export class Client {
     return this.lock(name, lock).withLock(work, { timeout, signal });
   }
 
-  election(name, ...rest) {
-    checkOptions("election()", optionsIn(rest));
+  election(name, options) {
+    checkOptions("election()", options);
     return new Election(this.#context, name);
   }
 
@@ -189,5 +184,13 @@ export class Client {
     this.#context.closed = true;
     await Promise.allSettled([...this.#context.resources].map((close) => close()));
     this.#context.cluster.transport.closeIdle();
+  }
+
+  [Symbol.asyncDispose]() {
+    return this.close();
+  }
+
+  [Symbol.dispose]() {
+    void this.close();
   }
 }

@@ -23,7 +23,7 @@ export class Cluster {
       "http://localhost:8080";
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
-    this.transport = new Transport(loadTls(options, warn), sessionTimeout);
+    this.transport = new Transport(loadTls(options), sessionTimeout);
     this.tokens = loadToken(options, Boolean(this.transport.tlsOptions?.cert), warn);
   }
 
@@ -84,7 +84,6 @@ export class Cluster {
       return { response, sent };
     } finally {
       race.controller.abort();
-      race.dispose();
     }
   }
 
@@ -130,21 +129,16 @@ export class Cluster {
     } finally {
       clearTimeout(idle);
       clearTimeout(limit);
-      deadline.dispose();
     }
   }
 
-  /** Like `linked`, but also aborts once there is a newer access token than this one. */
+  /** Like `linked`, but also aborts once there is a newer access token than this one. Call `stop` afterwards. */
   untilNewerToken(token, signal) {
     const link = linked(signal);
     const timer = setInterval(() => {
       if (token !== this.tokens.current || this.tokens.candidates().length) link.controller.abort();
     }, TOKEN_CHECK_INTERVAL).unref();
-    const dispose = () => {
-      clearInterval(timer);
-      link.dispose();
-    };
-    return { ...link, dispose };
+    return { ...link, stop: () => clearInterval(timer) };
   }
 
   /**

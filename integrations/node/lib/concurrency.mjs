@@ -8,14 +8,10 @@ export const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer
 export const now = () => performance.now();
 export const random = (from, to) => from + Math.random() * (to - from);
 
-/** A signal that follows other signals until `dispose` is called. AbortSignal.any requires Node.js 20. */
-export function linked(...parents) {
+/** Returns a controller, and a signal that follows both it and the parent, if there is one. */
+export function linked(parent) {
   const controller = new AbortController();
-  const abort = () => controller.abort(parents.find((parent) => parent?.aborted).reason);
-  for (const parent of parents) parent?.addEventListener("abort", abort);
-  if (parents.some((parent) => parent?.aborted)) abort();
-  const dispose = () => parents.forEach((parent) => parent?.removeEventListener("abort", abort));
-  return { controller, signal: controller.signal, dispose };
+  return { controller, signal: parent ? AbortSignal.any([parent, controller.signal]) : controller.signal };
 }
 
 /** Resolves after the delay, or as soon as the signal is aborted. */
@@ -38,7 +34,6 @@ export async function within(ms, promise, signal) {
   const wait = linked(signal);
   await Promise.race([promise, sleep(ms, wait.signal)]);
   wait.controller.abort();
-  wait.dispose();
 }
 
 /** Adds a listener and returns the function that removes it. The same function can be added repeatedly. */

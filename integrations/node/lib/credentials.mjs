@@ -1,5 +1,6 @@
 // Loads access tokens and TLS certificates, and follows token rotations.
 
+import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import paths from "node:path";
 import tls from "node:tls";
@@ -96,8 +97,8 @@ export function loadToken({ token, tokenFile }, hasCertificate, warn) {
   }
   try {
     return new TokenSource(readToken(file), file, warn);
-  } catch {
-    return new TokenSource(undefined, file, warn); // it can be meant for the CLI; the first request logs the problem
+  } catch (e) {
+    throw new TypeError("LATCHKEY_TOKEN_FILE: " + e.message);
   }
 }
 
@@ -114,20 +115,27 @@ export class Binding {
 /** Returns a TLS context with its options, from which a worker thread can create another. */
 const tlsContext = (options) => ({ secureContext: tls.createSecureContext(options), tlsOptions: options });
 
-export function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }, warn) {
-  if (keyFile && !certFile) throw new TypeError("keyFile requires certFile");
-  const fromEnvironment = !certFile;
-  if (fromEnvironment) [certFile, keyFile] = [process.env.LATCHKEY_CERT, process.env.LATCHKEY_KEY];
-  const ca = caFile ? readFileSync(caFile) : undefined;
+/** @param {string} file */
+function readCa(file) {
   try {
-    if (certFile) {
-      const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
-      return tlsContext({ ca, cert, key, passphrase: keyPassword });
-    }
+    const pem = readFileSync(file, "utf8");
+    void new X509Certificate(pem); // a TLS context accepts any text, and then trusts no server
+    return pem;
   } catch (e) {
-    const problem = `cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`;
-    if (!fromEnvironment) throw new TypeError(problem);
-    warn("ignoring LATCHKEY_CERT: " + problem); // it can be a keystore that is meant for the CLI
+    throw new TypeError(`${file} contains no readable PEM certificate: ${e.message}`);
   }
-  return ca ? tlsContext({ ca }) : { secureContext: undefined, tlsOptions: undefined };
+}
+
+export function loadTls({ caFile = process.env.LATCHKEY_CA, certFile, keyFile, keyPassword }) {
+  if (keyFile && !certFile) throw new TypeError("keyFile requires certFile");
+  const source = certFile ? "" : "LATCHKEY_CERT: ";
+  if (!certFile) [certFile, keyFile] = [process.env.LATCHKEY_CERT, process.env.LATCHKEY_KEY];
+  const ca = caFile ? readCa(caFile) : undefined;
+  if (!certFile) return ca ? tlsContext({ ca }) : { secureContext: undefined, tlsOptions: undefined };
+  try {
+    const [cert, key] = [readFileSync(certFile), readFileSync(keyFile || certFile)];
+    return tlsContext({ ca, cert, key, passphrase: keyPassword });
+  } catch (e) {
+    throw new TypeError(`${source}cannot load the PEM client certificate ${certFile} and its private key: ${e.message}`);
+  }
 }

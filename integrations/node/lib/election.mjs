@@ -26,7 +26,7 @@ export class Election {
   async campaign(options) {
     const { timeout = Infinity, signal } = checkOptions("campaign()", options, "timeout", "signal");
     const path = "elections/campaign?election=";
-    const term = await acquire(this.#context, Leadership, this.name, path, {}, timeout, signal);
+    const term = await acquire(this.#context, Leadership, this.name, path, { minHoldMs: 0 }, timeout, signal);
     if (term) return term;
     throw new LockTimeoutError(`not elected in ${this.name} within ${timeout} ms; another client leads`, 0, "held");
   }

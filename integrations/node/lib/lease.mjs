@@ -3,23 +3,13 @@
 import { randomUUID } from "node:crypto";
 import { inspect } from "node:util";
 import { milliseconds } from "./arguments.mjs";
-import {
-  CLEANUP_TIMEOUT,
-  linked,
-  now,
-  random,
-  register,
-  REQUEST_TIMEOUT,
-  RESPONSE_GRACE,
-  sleep,
-  within,
-} from "./concurrency.mjs";
+import { CLEANUP_TIMEOUT, now, random, register, REQUEST_TIMEOUT, RESPONSE_GRACE, sleep, within } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
 import { LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
-const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position earlier servers retain for only 5 seconds
+const RETRY_PAUSE_MAX = 1_000; // of a lock waiter that no server accepts
 const LEASE_SHARE = 5 / 6; // of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
 // Only heartbeats renew such a lease, and only its end leaves the queue.
@@ -80,6 +70,14 @@ export class Lease {
 
   release() {
     return this.#release("");
+  }
+
+  [Symbol.asyncDispose]() {
+    return this.release();
+  }
+
+  [Symbol.dispose]() {
+    void this.release();
   }
 
   async #release(reason) {
@@ -151,7 +149,7 @@ export class Lease {
     for (let due = opened + sessionTimeout / 3; ; ) {
       const pause = cluster.untilNewerToken(presented, signal); // a heartbeat moves the lease to a new secret
       await sleep(Math.min(due, this.#expiry) - now(), pause.signal, false);
-      pause.dispose();
+      pause.stop();
       presented = cluster.tokens.current;
       if (!this.valid()) return;
       const { token } = this; // a response that was in flight during the grant does not list the lock
@@ -178,58 +176,49 @@ export class Lease {
 
   /** Resolves to whether the lock was granted by `end`, or to null if the session expired first. */
   async [AWAIT_GRANT](path, options, end, signal) {
-    const stop = linked(signal, this.#ended.signal);
+    const stop = AbortSignal.any([signal, this.#ended.signal]);
     const { cluster, owner } = this.#context;
     const attempt = randomUUID(); // names the queue entry
     const until = Math.max(end, now()) + RESPONSE_GRACE;
-    try {
-      for (let unconfirmed = false, rejections = 0; this.valid(); ) {
-        // The request times out before the server's wait does. The next request with the same attempt resumes the
-        // queue position on any server, so a paused server delays the grant only briefly.
-        const sent = now();
-        const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
-        const timeout = Math.min(until - sent, REQUEST_TIMEOUT);
-        const body = { lease: this.#session, attempt, owner, ...options, waitMs };
-        const name = encodeURIComponent(this.#context.scopePrefix + this.name);
-        const request = { method: "POST", path: path + name, body, headers: MANAGED_LEASE, binding: this.#binding };
-        try {
-          const grant = await cluster.attempt(request, timeout, stop.signal, { until, expectTimeout: waitMs >= timeout });
-          signal.throwIfAborted();
-          if (unconfirmed) {
-            // An earlier server removes the queue entry of a failed request, unless another request has taken it
-            // over. The last request may have created the entry instead, so send one more.
-            unconfirmed = false;
-          } else if (this.valid()) {
-            this.token = BigInt(grant.token);
-            this.#context.resources.add(this.#close);
-            return true;
+    for (let rejections = 0; this.valid(); ) {
+      // The request times out before the server's wait does. The next request with the same attempt resumes the
+      // queue position on any server, so a paused server delays the grant only briefly.
+      const sent = now();
+      const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
+      const timeout = Math.min(until - sent, REQUEST_TIMEOUT);
+      const body = { lease: this.#session, attempt, owner, ...options, waitMs };
+      const name = encodeURIComponent(this.#context.scopePrefix + this.name);
+      const request = { method: "POST", path: path + name, body, headers: MANAGED_LEASE, binding: this.#binding };
+      try {
+        const grant = await cluster.attempt(request, timeout, stop, { until, expectTimeout: waitMs >= timeout });
+        signal.throwIfAborted();
+        if (this.valid()) {
+          this.token = BigInt(grant.token);
+          this.#context.resources.add(this.#close);
+          return true;
+        }
+      } catch (e) {
+        signal.throwIfAborted();
+        if (e instanceof UnavailableError) {
+          const lastAttempt = until - 200;
+          if (now() >= lastAttempt) throw e;
+          rejections = now() < sent + timeout - 100 ? rejections + 1 : 0; // timers can fire early
+          const rounds = rejections / cluster.servers.length;
+          if (rounds === QUIET_ROUNDS) {
+            this.#context.log("warn", `no server accepts the request for ${this.name}; retrying: ${e.message}`);
           }
-        } catch (e) {
-          signal.throwIfAborted();
-          if (e instanceof UnavailableError) {
-            const lastAttempt = until - 200;
-            if (now() >= lastAttempt) throw e;
-            unconfirmed = true;
-            rejections = now() < sent + timeout - 100 ? rejections + 1 : 0; // timers can fire early
-            const rounds = rejections / cluster.servers.length;
-            if (rounds === QUIET_ROUNDS) {
-              this.#context.log("warn", `no server accepts the request for ${this.name}; retrying: ${e.message}`);
-            }
-            const pause = rounds < QUIET_ROUNDS ? random(50, 200) : RETRY_PAUSE_MAX;
-            await sleep(Math.min(sent + pause, lastAttempt) - now(), stop.signal);
-          } else if (serverStatus(e) === 410) {
-            this.#lose(e.message);
-          } else if (e.kind === "held") {
-            if (now() >= end) return false;
-          } else if (!(e instanceof LeaseLostError)) {
-            throw withScopeAdvice(e, this.#context.scopePrefix);
-          }
+          const pause = rounds < QUIET_ROUNDS ? random(50, 200) : RETRY_PAUSE_MAX;
+          await sleep(Math.min(sent + pause, lastAttempt) - now(), stop);
+        } else if (serverStatus(e) === 410) {
+          this.#lose(e.message);
+        } else if (e.kind === "held") {
+          if (now() >= end) return false;
+        } else if (!(e instanceof LeaseLostError)) {
+          throw withScopeAdvice(e, this.#context.scopePrefix);
         }
       }
-      return null;
-    } finally {
-      stop.dispose();
     }
+    return null;
   }
 }
 
@@ -248,7 +237,7 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       try {
         granted = await lease[AWAIT_GRANT](path, options, end, signal);
       } finally {
-        if (!granted) await lease[ABANDON]("minHoldMs" in options);
+        if (!granted) await lease[ABANDON](options.minHoldMs > 0);
       }
       if (granted !== null) return granted ? lease : null;
       if (now() >= end) throw new UnavailableError("the session expired: " + lease.signal.reason.message);

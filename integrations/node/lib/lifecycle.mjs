@@ -37,8 +37,7 @@ export const isRecycled = () => killedByPrimary || Boolean(processCluster.worker
 const SEND_AND_NOTIFY = `
   const { requests, done } = require("node:worker_threads").workerData;
   const send = ({ url, address, options, body }) => new Promise((resolve, reject) => {
-    if (address) options.lookup = (host, { all }, found) =>
-      process.nextTick(found, null, all ? [address] : address.address, address.family);
+    if (address) options.lookup = (host, hints, found) => process.nextTick(found, null, [address]);
     require(new URL(url).protocol.slice(0, -1)).request(url, options, resolve).on("error", reject).end(body);
   });
   const finish = () => { Atomics.store(done, 0, 1); Atomics.notify(done, 0); };

@@ -39,7 +39,7 @@ export class OrderedListener {
 
   async #run(before, values) {
     if (!this.#stalled) this.#timer = setTimeout(() => this.#advance(true), TURN_MAX).unref();
-    const call = { values, result: (async () => this.#listener(before, values))() };
+    const call = { values, result: Promise.try(this.#listener, before, values) };
     this.#latest = call;
     await Promise.allSettled([call.result]);
     const latest = this.#latest;

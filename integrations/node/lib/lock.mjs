@@ -15,7 +15,7 @@ export class Lock {
     if (!Number.isFinite(minHold) || minHold < 0) {
       throw new TypeError(`minHold must be a finite, non-negative number of milliseconds, but is ${inspect(minHold)}`);
     }
-    this.#options = minHold ? { shared, minHoldMs: Math.ceil(minHold) } : { shared }; // earlier servers reject the field
+    this.#options = { shared, minHoldMs: Math.ceil(minHold) };
     this.name = name;
   }
 

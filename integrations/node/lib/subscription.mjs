@@ -4,14 +4,9 @@ import { randomUUID } from "node:crypto";
 import { CLIENT_PORT } from "./arguments.mjs";
 import { CLEANUP_TIMEOUT, now, RESPONSE_GRACE } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { serverStatus, UnavailableError } from "./errors.mjs";
 import { decodeEntry, isGray } from "./values.mjs";
 
-const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
 const HELD_MAX = 1_000; // keys per request
-
-/** Stands in for the error of a server that is too old to detect the loss. */
-const dataLost = () => new UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost");
 
 /** Fetches the values under a prefix for one run of a view's update loop, and reports their delivery status. */
 export class Subscription {
@@ -25,8 +20,6 @@ export class Subscription {
   /** @type {string[]} */
   #omitted = []; // keys that a reload lacked, until a server confirms their deletion
   #leaveTimeout = 0; // 0 until a server may have registered this subscription
-  #legacyZxid = "";
-  #legacyUntil = 0;
   #lastRejections;
 
   /** @param {(failure: string) => object[]} lastRejections returns the rejections to report when the view stops */
@@ -44,20 +37,12 @@ export class Subscription {
       await this.leave(""); // otherwise a rollout would count the previous identity as a crashed instance
       [this.#id, this.#binding] = [randomUUID(), new Binding()];
     }
-    if (now() >= this.#legacyUntil) {
-      try {
-        return await this.#poll(values, report, wait, timeout, signal);
-      } catch (e) {
-        if (signal.aborted) this.#leaveTimeout ||= CLEANUP_TIMEOUT / 4; // the request may have reached the server
-        if (serverStatus(e) !== 404 && e.status !== 405) throw e;
-      }
-      if (this.#cursor) this.#cursor = this.#legacyZxid = "";
-      this.#legacyUntil = now() + REPROBE_INTERVAL;
-    }
-    return this.#pollLegacy(values, wait, timeout, signal).catch((e) => {
-      this.#legacyUntil = 0; // the 405 may have come from a proxy
+    try {
+      return await this.#poll(values, report, wait, timeout, signal);
+    } catch (e) {
+      if (signal.aborted) this.#leaveTimeout ||= CLEANUP_TIMEOUT / 4; // the request may have reached the server
       throw e;
-    });
+    }
   }
 
   /**
@@ -80,7 +65,7 @@ export class Subscription {
     if (!request || servers[0].startsWith(CLIENT_PORT)) return [];
     const { method, path, body } = request;
     const headers = { "Content-Type": "application/json", ...(token && { Authorization: "Bearer " + token.trim() }) };
-    const options = { method, headers, agent: false, ...transport.tlsOptions };
+    const options = { method, headers, agent: false, autoSelectFamily: true, ...transport.tlsOptions };
     const address = transport.routes.get(servers[0]);
     return [{ url: `${servers[0]}/api/v1/${path}`, address, options, body: JSON.stringify(body) }];
   }
@@ -106,7 +91,8 @@ export class Subscription {
       let fresh = values;
       let reloaded = false;
       for (let more = true; more; waitMs = 0) {
-        const page = await this.#page({ cursor, waitMs, ...report }, waitMs + timeout, signal);
+        const request = this.#request({ cursor, waitMs, held: this.#omitted, ...report });
+        const page = await this.#context.cluster.attempt(request, waitMs + timeout, signal);
         this.#leaveTimeout = RESPONSE_GRACE;
         fresh = this.#apply(page.reset ? new Map() : fresh, page.changes);
         reloaded ||= page.reset;
@@ -120,57 +106,6 @@ export class Subscription {
         return fresh;
       }
     }
-  }
-
-  async #page(fields, timeout, signal) {
-    const send = (request) => this.#context.cluster.attempt(request, timeout, signal);
-    if (!this.#omitted.length) return send(this.#request(fields));
-    try {
-      return await send(this.#request({ ...fields, held: this.#omitted }));
-    } catch (e) {
-      if (e.status !== 400) throw e;
-    }
-    const page = await send(this.#request(fields)); // the server predates "held"
-    if (page.namespaceExists === false) throw dataLost();
-    for (const key of page.reset ? this.#omitted : []) {
-      await send({ method: "GET", path: `${this.#path}/value?${new URLSearchParams({ key })}` }).catch((e) => {
-        if (serverStatus(e) !== 404) throw e;
-      });
-    }
-    return page;
-  }
-
-  /** Polls a server that predates subscriptions, and therefore has no gray values or delivery status. */
-  async #pollLegacy(values, waitMs, timeout, signal) {
-    const get = (resource, query, limit) => {
-      const path = `${this.#path}/${resource}?${new URLSearchParams(query)}`;
-      return this.#context.cluster.attempt({ method: "GET", path }, limit, signal);
-    };
-    const read = (resource, query) =>
-      get(resource, { ...query, consistency: "linearizable" }, timeout).catch((e) => {
-        if ([404, 410].includes(serverStatus(e))) return null; // the namespace, or that point in its history, is gone
-        throw e;
-      });
-    const news = await get("changes", { after: this.#legacyZxid, waitMs }, waitMs + timeout);
-    let { zxid } = news;
-    if (this.#legacyZxid && news.complete) {
-      values = this.#apply(values, news.changes);
-    } else if (news.changes.length || news.restart || !this.#legacyZxid) {
-      let page = await read("values", { prefix: this.#prefix });
-      if (!page && values.size && !news.changes.length) throw dataLost();
-      values = new Map();
-      zxid = page?.zxid ?? zxid;
-      while (page) {
-        values = this.#apply(values, page.entries);
-        if (page.next === undefined) break;
-        page = await read("values", { prefix: this.#prefix, after: page.next, at: zxid });
-        if (!page) throw new UnavailableError("the keys changed too often while they were being read");
-      }
-    } else {
-      await read("keys", { limit: 1 }); // a partitioned server also reports no changes
-    }
-    this.#legacyZxid = zxid;
-    return values;
   }
 
   #apply(values, changes) {

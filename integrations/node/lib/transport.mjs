@@ -15,11 +15,10 @@ import { LatchkeyError, UnavailableError, VersionConflictError } from "./errors.
 
 const IDLE_CONNECTIONS_MAX = 8;
 const DEMOTION_TIME = 60_000; // how long a failed address is tried last
-// By default, Node.js 20 abandons an address after 250 ms, which is less than a long round trip.
-const CONNECT_OPTIONS = { autoSelectFamilyAttemptTimeout: 500 };
 const PROBLEM_TYPE = "urn:latchkey:problem:";
 const PORT_ADVICE =
   "check that the URL has the scheme and port of the HTTP API (usually 8080), not the client port (2181)";
+const UPGRADE_ADVICE = "; the server is older than this client, so upgrade the server";
 
 /**
  * Omits the page, which can repeat the request's credentials.
@@ -56,7 +55,8 @@ function parseResponse(server, status, location, text) {
   }
   if (status === 204 || (status < 400 && content && typeof content === "object")) return content;
   if (!String(content?.type).startsWith(PROBLEM_TYPE)) throw proxyError(server, status);
-  const message = `${server}: ${content.detail ?? `HTTP ${status}`}`;
+  const unsupported = status === 405 || String(content.detail).startsWith("unknown field");
+  const message = `${server}: ${content.detail ?? `HTTP ${status}`}${unsupported ? UPGRADE_ADVICE : ""}`;
   const kind = content.type.slice(PROBLEM_TYPE.length);
   if (status >= 500 || status === 429) {
     throw new UnavailableError(message, status, status === 429 || status === 503 ? kind : "outcome-unknown");
@@ -104,7 +104,7 @@ export class Transport {
   /** @param {LookupAddress[]} addresses */
   #failedLast(addresses) {
     for (const [address, time] of this.#failed) if (time < now() - DEMOTION_TIME) this.#failed.delete(address);
-    return [...addresses].sort((a, b) => (this.#failed.get(a.address) ?? 0) - (this.#failed.get(b.address) ?? 0));
+    return addresses.toSorted((a, b) => (this.#failed.get(a.address) ?? 0) - (this.#failed.get(b.address) ?? 0));
   }
 
   /**
@@ -124,37 +124,22 @@ export class Transport {
   }
 
   /**
-   * Tries each address of the server's host until the request can be sent. Node.js 18 tries only the first, which is
-   * often ::1 for localhost. Later versions request all addresses and try them themselves.
+   * Orders the addresses of the server's host, which `autoSelectFamily` tries in turn, and records the one that works.
    * @param {string} server
    * @param {Attempt} attempt
    * @param {(lookup: LookupFunction) => Promise<any>} send
    */
-  async #onAnyAddress(server, { signal, route }, send) {
-    const failures = [];
-    let count = 1;
-    /** @type {LookupFunction} */
-    const lookup = (host, options, done) =>
+  async #onAnyAddress(server, { route }, send) {
+    const result = await send((host, options, done) =>
       dns.lookup(host, { ...options, all: true }, (error, found) => {
         if (error) return done(error, found);
         const all = this.#failedLast(found);
         route.address = all[0].address;
-        if (options.all) return done(null, all);
-        count = all.length;
-        done(null, all[0].address, all[0].family);
-      });
-    for (;;) {
-      try {
-        const result = await send(lookup);
-        if (route.address) this.routes.set(server, { address: route.address, family: net.isIP(route.address) });
-        return result;
-      } catch (e) {
-        if (!(e instanceof UnavailableError) || e.status || e.kind) throw e; // the request was sent
-        failures.push(e.message);
-        if (signal.aborted || failures.length >= count) throw new UnavailableError(failures.join("; "));
-        this.demote(route.address);
-      }
-    }
+        done(null, all);
+      }),
+    );
+    if (route.address) this.routes.set(server, { address: route.address, family: net.isIP(route.address) });
+    return result;
   }
 
   /**
@@ -186,7 +171,7 @@ export class Transport {
     const secure = server.startsWith("https:");
     // An idle connection can be broken, which would make the outcome of a write unknown.
     const agent = request.once ? false : this.#agents[secure ? "https" : "http"];
-    const options = { ...CONNECT_OPTIONS, method, headers, signal, lookup, agent, secureContext: this.secureContext };
+    const options = { method, headers, signal, lookup, autoSelectFamily: true, agent, secureContext: this.secureContext };
     const outgoing = (secure ? https : http).request(`${server}/api/v1/${path}`, options);
     outgoing.on("error", () => {}); // reported by once() or by the response
     let sent = false;
@@ -219,7 +204,7 @@ export class Transport {
   async #discover(server, attempt, lookup) {
     const { signal } = attempt;
     const { hostname: host, port } = new URL(server);
-    const options = { ...CONNECT_OPTIONS, host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), lookup };
+    const options = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), lookup, autoSelectFamily: true };
     const { secureContext } = this;
     const socket = secureContext ? tls.connect({ ...options, secureContext }) : net.connect(options);
     this.#observe(socket, attempt);

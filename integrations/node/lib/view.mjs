@@ -3,7 +3,7 @@
 import { inspect } from "node:util";
 import { checkOptions, checkSegments, milliseconds, splitName } from "./arguments.mjs";
 import { parseJson, redact } from "./cipher.mjs";
-import { linked, now, random, register, sleep, within } from "./concurrency.mjs";
+import { now, random, register, sleep, within } from "./concurrency.mjs";
 import { match, parseDuration, parseNumber } from "./conversion.mjs";
 import {
   CancelledError,
@@ -76,11 +76,10 @@ export class View {
     const { signal } = checkOptions("ready()", options, "signal");
     const timeout = milliseconds("the timeout", atMost);
     this.#ensureRunning();
-    const wait = linked(signal, this.#settled.signal);
+    const wait = AbortSignal.any([signal, this.#settled.signal].filter(Boolean));
     this.#waiters++;
-    await sleep(timeout, wait.signal);
+    await sleep(timeout, wait);
     this.#waiters--;
-    wait.dispose();
     if (this.#loaded) return this;
     const error = this.#error;
     // The caller of view(...).ready() has no reference with which to close the view.
@@ -154,6 +153,14 @@ export class View {
   close() {
     this.#closed = true;
     return this.#stopRunning();
+  }
+
+  [Symbol.asyncDispose]() {
+    return this.close();
+  }
+
+  [Symbol.dispose]() {
+    void this.close();
   }
 
   /** @param {unknown} reason */
@@ -230,26 +237,27 @@ export class View {
     const { cluster } = this.#context;
     for (let failures = 0, wait = 0, backoff = 0; !stop.aborted; ) {
       const token = cluster.tokens.current;
-      const step = wait > 0 ? cluster.untilNewerToken(token, stop) : linked(stop);
-      this.#longPoll = wait > 0 ? step.controller : undefined;
+      const longPoll = wait > 0 ? cluster.untilNewerToken(token, stop) : undefined;
+      const signal = longPoll?.signal ?? stop;
+      this.#longPoll = longPoll?.controller;
       try {
         const timeout = Math.min(POLL_MARGIN * (1 + failures), 30_000);
         const report = { pending: this.#applying.size > 0, rejected: this.#status.report() };
-        const values = await subscription.fetch(this.#received, report, wait, timeout, step.signal);
+        const values = await subscription.fetch(this.#received, report, wait, timeout, signal);
         if (!stop.aborted) await this.#update(values, stop);
         failures = backoff = 0;
         wait = POLL_WAIT;
       } catch (e) {
         wait = 0;
-        if (step.signal.aborted) continue;
+        if (signal.aborted) continue;
         await this.#failed(e, ++failures, stop);
         if (e instanceof UnavailableError) continue;
         const pause = cluster.untilNewerToken(token, stop); // only an operator or a new token can resolve the error
         await sleep(random(0.5, 1) * backoff, pause.signal);
-        pause.dispose();
+        pause.stop();
         backoff = Math.min(2 * backoff + 1_000, REJECTED_PAUSE_MAX - 1_000);
       } finally {
-        step.dispose();
+        longPoll?.stop();
       }
     }
     await subscription.leave(exitFailure());

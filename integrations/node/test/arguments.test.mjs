@@ -22,7 +22,6 @@ scenario("unknown and misplaced options are rejected", async ({ name, client }) 
   await assert.rejects(client.election(name).campaign(300), TypeError);
   await assert.rejects(client.publish(name + "/key", "1", { version: 1 }), TypeError);
   await client.withLock(name, () => {}, { shared: true, timeout: LONG });
-  assert.ok((await [name].map(client.lock, client)[0].acquire({ shared: false })).valid());
 });
 
 scenario("prefixes use the same syntax as the CLI", async ({ name, client, publish }) => {

@@ -1,12 +1,45 @@
 // Tests the client's options, writes and closing.
 import assert from "node:assert/strict";
 import * as latchkey from "../latchkey.mjs";
-import { scenario, SILENCE } from "./support.mjs";
+import { API, api, LONG, scenario } from "./support.mjs";
 
-scenario("the deprecated option patience sets the retry timeout", async ({ name, proxy }) => {
-  const url = await proxy(() => SILENCE);
-  assert.throws(() => new latchkey.Client(url, { patience: NaN }), /retryTimeout/);
-  await assert.rejects(new latchkey.Client(url, { patience: 1 }).lock(name).acquire(), latchkey.UnavailableError);
+scenario("an unknown option is rejected", ({ connect }) => {
+  assert.throws(() => connect(API, { scpoe: "prod" }), { name: "TypeError", message: /scope.*but got 'scpoe'/ });
+  assert.throws(() => new latchkey.Client(API, "secret"), { name: "TypeError", message: /but got a string$/ });
+});
+
+scenario("await using closes a view and a client", async ({ name, connect, publish, queued, states }) => {
+  await publish("key", "1");
+  let lease;
+  {
+    await using client = connect();
+    lease = await client.lock(name).acquire();
+    {
+      await using view = await client.view(name).ready(LONG);
+      assert.equal(view.get("key"), "1");
+      await states("applied");
+    }
+    assert.deepEqual((await api("GET", `namespaces/${name}/delivery`)).clients, []);
+    assert.ok(lease.valid());
+  }
+  assert.equal(lease.valid(), false);
+  await queued(0);
+});
+
+scenario("using closes a view and a client", async ({ name, connect, publish, queued, states }) => {
+  await publish("key", "1");
+  {
+    using client = connect();
+    await client.lock(name).acquire();
+    {
+      using view = await client.view(name).ready(LONG);
+      assert.equal(view.get("key"), "1");
+      await states("applied");
+    }
+    await states();
+    await queued(1);
+  }
+  await queued(0);
 });
 
 scenario("close cancels waits and releases locks", async ({ name, client, queued }) => {

@@ -64,12 +64,11 @@ scenario("the failed address of a host is tried last", async ({ name, connect, p
   }
 });
 
-scenario("errors name a misspelled option, the scope and the HTTP port", async ({ name, connect, proxy, logged }) => {
+scenario("errors name the scope and the HTTP port", async ({ name, connect, proxy }) => {
   const denied = jsonResponse(403, { type: "urn:latchkey:problem:not-allowed" });
   const url = await proxy((request) => (/\/acquire|\/locks\?/.test(request) ? denied : undefined));
   await assert.rejects(connect(url).election(name).leader(), /LATCHKEY_SCOPE/);
-  await assert.rejects(connect(url, { scpoe: "prod" }).lock(name).acquire(), /LATCHKEY_SCOPE/);
-  assert.match(logged.join(), /unknown option 'scpoe'/);
+  await assert.rejects(connect(url).lock(name).acquire(), /LATCHKEY_SCOPE/);
   const clientPort = await proxy((_request, socket) => socket.destroy() && SILENCE);
   await assert.rejects(connect(clientPort).publish(name + "/key", "1"), /not the client port/);
 });

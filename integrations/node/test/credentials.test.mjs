@@ -145,20 +145,36 @@ scenario("a client recovers from an invalid token", async (app) => {
   }
 });
 
-scenario("the file in the environment can be missing, and displaces no token", async (app) => {
+scenario("the file in the environment displaces no token", async (app) => {
   const key = app.name + "/key";
-  rmSync(app.file);
-  assert.throws(() => app.connect({ tokenFile: app.file }), TypeError);
   process.env.LATCHKEY_TOKEN_FILE = app.file;
   try {
-    const early = app.connect();
-    app.rename(app.first);
-    assert.equal((await early.read(key)).value, "first");
+    assert.equal((await app.connect().read(key)).value, "first");
     await assert.rejects(app.connect({ token: "argument" }).read(key), { status: 401 });
     process.env.LATCHKEY_TOKEN = "variable";
     await assert.rejects(app.connect().read(key), { status: 401 });
   } finally {
     delete process.env.LATCHKEY_TOKEN_FILE;
     delete process.env.LATCHKEY_TOKEN;
+  }
+});
+
+test("an unusable token or certificate file fails the creation of the client", (t) => {
+  const directory = mkdtempSync(join(tmpdir(), "latchkey-"));
+  t.after(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, "empty"), "");
+  writeFileSync(join(directory, "text"), "neither a token\nnor a certificate");
+  const variables = { tokenFile: "LATCHKEY_TOKEN_FILE", certFile: "LATCHKEY_CERT", caFile: "LATCHKEY_CA" };
+  for (const file of ["missing", "empty", "text", "."].map((name) => join(directory, name))) {
+    const namesFile = (e) => e instanceof TypeError && e.message.includes(file);
+    for (const [option, variable] of Object.entries(variables)) {
+      assert.throws(() => new Client(API, { [option]: file }), namesFile, `${option} ${file}`);
+      process.env[variable] = file;
+      try {
+        assert.throws(() => new Client(API), namesFile, `${variable} ${file}`);
+      } finally {
+        delete process.env[variable];
+      }
+    }
   }
 });

@@ -71,11 +71,32 @@ scenario("a lost lock reports its reason, aborts the signal and fails withLock",
   assert.ok(logged.some((line) => line.includes(`${name} was lost (the heartbeat was rejected`)));
 });
 
-scenario("a grant after a failed request is confirmed", async ({ name, connect, proxy }) => {
-  let requests = 0;
-  const url = await proxy((request) => (request.includes("/acquire") && ++requests === 1 ? status(503) : undefined));
-  await connect(url).lock(name).acquire();
-  assert.ok(requests >= 3);
+scenario("await using releases a lock and a leadership, also after an error", async ({ name, client }) => {
+  const acquirers = [() => client.lock(name).tryAcquire(), () => client.election(name).campaign({ timeout: 0 })];
+  for (const acquire of acquirers) {
+    await assert.rejects(async () => {
+      await using lease = await acquire();
+      throw new RangeError(`the work with token ${lease.token} failed`);
+    }, RangeError);
+    assert.ok((await acquire()).valid());
+  }
+});
+
+scenario("using invalidates a lease immediately, and releases its lock", async ({ name, client, queued }) => {
+  let signal;
+  {
+    using lease = await client.lock(name).acquire();
+    signal = lease.signal;
+  }
+  assert.equal(signal.reason.kind, "released");
+  await queued(0);
+});
+
+scenario("a server that is too old grants nothing", async ({ name, connect, proxy }) => {
+  const unknown = jsonResponse(400, { type: "urn:latchkey:problem:bad-request", detail: 'unknown field "minHoldMs"' });
+  const client = connect(await proxy((request) => (request.includes('"minHoldMs"') ? unknown : undefined)));
+  await assert.rejects(client.lock(name).acquire(), /upgrade the server/);
+  await assert.rejects(client.election(name).campaign(), /upgrade the server/);
 });
 
 scenario("a grant that never arrives leaves no minimum hold", async ({ name, client, connect, proxy }) => {

@@ -16,31 +16,29 @@ scenario("a gray release reaches the instance with the label", async ({ name, co
 
 scenario("a reload removes a key only if a server confirms its deletion", async ({ name, connect, proxy, publish }) => {
   const reload = jsonResponse(200, { cursor: "", reset: true, more: false, changes: [] });
-  // An earlier release rejects the field "held" with 400.
-  for (const code of [403, 400]) {
-    await publish("key", "1");
-    let hidden = false;
-    const url = await proxy((request) => {
-      if (!hidden) return undefined;
-      return request.includes('"held"') ? status(code) : request.startsWith("GET") ? status(403) : reload;
-    });
-    const view = await connect(url).view(name).ready(LONG);
-    hidden = true;
-    view.refuse("key", "ends the long poll in flight");
-    await until(() => view.failure || !view.get("key"));
-    assert.deepEqual([view.get("key"), view.state, view.failure?.status], ["1", "STALE", 403]);
-    await api("POST", `namespaces/${name}/releases`, { changes: [{ key: "key", delete: true }] });
-    hidden = false;
-    await until(() => view.state === "LIVE");
-    assert.deepEqual([view.snapshot(), view.failure], [{}, undefined]);
-  }
+  await publish("key", "1");
+  let hidden = false;
+  const url = await proxy((request) => {
+    if (!hidden) return undefined;
+    return request.includes('"held":["key"]') ? status(403) : reload;
+  });
+  const view = await connect(url).view(name).ready(LONG);
+  hidden = true;
+  view.refuse("key", "ends the long poll in flight");
+  await until(() => view.failure || !view.get("key"));
+  assert.deepEqual([view.get("key"), view.state, view.failure?.status], ["1", "STALE", 403]);
+  await api("POST", `namespaces/${name}/releases`, { changes: [{ key: "key", delete: true }] });
+  hidden = false;
+  await until(() => view.state === "LIVE");
+  assert.deepEqual([view.snapshot(), view.failure], [{}, undefined]);
 });
 
-scenario("a view works with a server that predates subscriptions", async ({ name, connect, proxy, publish }) => {
-  await publish("db/a", "1");
-  const url = await proxy((request) => (request.includes("/subscriptions") ? status(405) : undefined));
-  const view = await connect(url).view(name + "/db").ready(LONG);
-  await publish("db2", "other");
-  await publish("db/b", "2");
-  await until(() => JSON.stringify(view.snapshot()) === '{"a":"1","b":"2"}');
+scenario("a view does not load from a server that is too old", async ({ name, connect, proxy }) => {
+  for (const rejection of [
+    jsonResponse(405, { type: "urn:latchkey:problem:method-not-allowed" }),
+    jsonResponse(400, { type: "urn:latchkey:problem:bad-request", detail: 'unknown field "held"' }),
+  ]) {
+    const url = await proxy((request) => (request.includes('"held"') ? rejection : undefined));
+    await assert.rejects(connect(url).view(name).ready(LONG), /upgrade the server/);
+  }
 });

@@ -70,17 +70,17 @@ scenario("a retry uses a new connection", async ({ name, connect, proxy }) => {
   assert.notEqual(sockets[1], sockets[0]);
 });
 
-scenario("every address of a host name is tried, also on Node.js 18", async ({ name, proxy, publish }) => {
+scenario("every address of a host name is tried, whatever the default of the process", async ({ name, proxy, publish }) => {
   await publish("key", "1");
   const { port } = new URL(await proxy(() => undefined));
   const setup = `
     import dns from "node:dns";
     import net from "node:net";
-    net.setDefaultAutoSelectFamily?.(false);
+    net.setDefaultAutoSelectFamily(false);
     const clientPort = net.createServer((socket) => socket.end("http:${port}"));
     await new Promise((listening) => clientPort.listen(0, "127.0.0.1", listening));
     const both = [{ address: "::1", family: 6 }, { address: "127.0.0.1", family: 4 }];
-    dns.lookup = (host, { all }, done) => process.nextTick(done, null, all ? both : "::1", 6);
+    dns.lookup = (host, options, done) => process.nextTick(done, null, both);
     delete process.env.LATCHKEY_API;
     process.env.LATCHKEY_SERVER = "localhost:" + clientPort.address().port`;
   for (const url of [`http://localhost:${port}`, ""]) {

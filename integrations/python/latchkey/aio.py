@@ -65,7 +65,6 @@ class AsyncClient:
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
-        patience: Optional[float] = None,  # Deprecated name of retry_timeout.
     ) -> None:
         self._client = Client(
             servers,
@@ -78,7 +77,6 @@ class AsyncClient:
             scope=scope,
             session_timeout=session_timeout,
             retry_timeout=retry_timeout,
-            patience=patience,
             owner=owner,
             application=application,
             labels=labels,

@@ -70,6 +70,8 @@ class Client:
     labels: labels by which gray releases can select this instance, such as {"zone": "a"}
     cipher_key_file, cipher_key: Base64 keys that decrypt {cipher} values, in a file or as text. They require the
         cryptography package. Default: $LATCHKEY_CIPHER_KEY_FILE or $LATCHKEY_CIPHER_KEY, then no decryption
+
+    Raises ValueError if a token or certificate file is unusable, also one from the environment.
     """
 
     def __init__(
@@ -90,7 +92,6 @@ class Client:
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
-        patience: Optional[float] = None,  # Deprecated name of retry_timeout.
     ) -> None:
         servers = servers or os.environ.get("LATCHKEY_API")
         if not servers and os.environ.get("LATCHKEY_SERVER"):
@@ -102,7 +103,7 @@ class Client:
         self._scope_prefix = _scope_prefix(os.environ.get("LATCHKEY_SCOPE", "") if scope is None else scope)
         self.session_timeout = session_timeout
         self._loss_log = _LossLog()
-        self.retry_timeout = _seconds("retry_timeout", retry_timeout if patience is None else patience)
+        self.retry_timeout = _seconds("retry_timeout", retry_timeout)
         self._owner = owner
         self._application = application
         self._labels = dict(labels or {})
@@ -111,7 +112,7 @@ class Client:
         self._closed = False
         ca_file = ca_file or os.environ.get("LATCHKEY_CA")
         tls, has_certificate = _load_tls(ca_file, cert_file, key_file, key_password)
-        client_port_tls = bool(ca_file or cert_file or os.environ.get("LATCHKEY_CERT"))
+        client_port_tls = bool(ca_file or has_certificate)
         tokens = _load_token(token, token_file, has_certificate)
         self._cluster = _Cluster(urls, tokens, _Transport(tls, client_port_tls, session_timeout))
         self._cipher = _load_cipher(cipher_key, cipher_key_file, ["cipher_key", "cipher_key_file"])
@@ -122,15 +123,6 @@ class Client:
                 self._cipher = _load_cipher(os.environ.get(names[0]) or None, os.environ.get(names[1]) or None, names)
             except (ValueError, ImportError) as e:
                 self._cipher_error = e  # the variable can be meant for another program, so locks must still work
-
-    @property
-    def patience(self) -> float:
-        """Deprecated name of `retry_timeout`."""
-        return self.retry_timeout
-
-    @patience.setter
-    def patience(self, seconds: float) -> None:
-        self.retry_timeout = seconds
 
     @property
     def token(self) -> Optional[str]:

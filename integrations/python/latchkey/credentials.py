@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import ssl
@@ -103,9 +102,10 @@ def _load_token(token: Optional[str], file: Union[str, os.PathLike[str], None], 
     if token or has_certificate:
         _log.warning("ignoring LATCHKEY_TOKEN_FILE: %s is set", "LATCHKEY_TOKEN" if token else "a client certificate")
         return _TokenSource(token)
-    with contextlib.suppress(ValueError):  # the variable can be meant for the CLI; the first request logs the problem
-        token = _read_token(file)
-    return _TokenSource(token, os.path.abspath(file))
+    try:
+        return _TokenSource(_read_token(file), os.path.abspath(file))
+    except ValueError as e:
+        raise ValueError(f"LATCHKEY_TOKEN_FILE: {e}") from None
 
 
 class _Binding:
@@ -123,21 +123,17 @@ def _load_tls(
     """Returns the TLS context, and whether it has a client certificate."""
     if key_file and not cert_file:
         raise ValueError("key_file requires cert_file")
-    from_environment = not cert_file
-    if from_environment:
+    source = "" if cert_file else "LATCHKEY_CERT: "
+    if not cert_file:
         cert_file, key_file = os.environ.get("LATCHKEY_CERT"), os.environ.get("LATCHKEY_KEY")
     try:
         tls = ssl.create_default_context(cafile=ca_file)
     except OSError as e:
         raise ValueError(f"{ca_file} contains no readable PEM certificate: {e}") from None
-    has_certificate = False
     try:
         if cert_file:  # without a password, OpenSSL would prompt for one
             tls.load_cert_chain(cert_file, key_file or None, key_password or "")
-            has_certificate = True
     except OSError as e:
         problem = f"cannot load the PEM client certificate {cert_file} and its private key: {e}"
-        if not from_environment:
-            raise ValueError(problem) from None
-        _log.warning("ignoring LATCHKEY_CERT: %s", problem)  # it can be a keystore that is meant for the CLI
-    return tls, has_certificate
+        raise ValueError(source + problem) from None
+    return tls, bool(cert_file)

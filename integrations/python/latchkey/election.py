@@ -47,7 +47,7 @@ class Election:
     def campaign(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Leadership:
         """Blocks until elected, like Lock.acquire. Call it again after the term ends."""
         path, wait = "elections/campaign?election=", _seconds("timeout", timeout)
-        term = _acquire(self._client, Leadership, self.name, path, {}, wait, _cancelled_by(cancel))
+        term = _acquire(self._client, Leadership, self.name, path, {"minHoldMs": 0}, wait, _cancelled_by(cancel))
         if term is None:
             raise LockTimeoutError(f"not elected in {self.name} within {wait} s; another client leads", 0, "held")
         return term

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from .client import Client
 
 _OPEN_TIME_MIN = 2.5  # to discover the HTTP port, connect and open a session, however short the lock timeout is
-_RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position earlier servers retain for only 5 seconds
+_RETRY_PAUSE_MAX = 1.0  # of a lock waiter that no server accepts
 _LEASE_SHARE = 5 / 6  # of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 _QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
 _MANAGED_LEASE = "Latchkey-Managed-Lease: true"  # only heartbeats renew the lease, and only its end leaves the queue
@@ -212,9 +212,8 @@ class Lease:
 
     def _await_grant(self, path: str, options: Dict[str, Any], end: float, cancelled: _Cancelled) -> Optional[bool]:
         """Returns whether the lock was granted by `end`, or None if the session expired first."""
-        self._has_min_hold = "minHoldMs" in options
+        self._has_min_hold = options["minHoldMs"] > 0
         attempt = os.urandom(16).hex()  # names the queue entry
-        unconfirmed = False
         until = max(end, time.monotonic()) + _RESPONSE_GRACE
         rejections = 0  # consecutive
         while self.valid():
@@ -235,7 +234,6 @@ class Lease:
                 last_attempt = until - 0.2
                 if time.monotonic() >= last_attempt:
                     raise
-                unconfirmed = True
                 rejections = rejections + 1 if time.monotonic() < sent + timeout else 0
                 rounds = rejections / len(self._client._cluster.servers)
                 if rounds == _QUIET_ROUNDS:
@@ -253,11 +251,7 @@ class Lease:
                     _raise_if_scope_is_missing(e, self._client._scope_prefix)
                     raise
                 continue
-            if unconfirmed:
-                # An earlier server removes the queue entry of a failed request, unless another request has taken it
-                # over. The last request may have created the entry instead, so send one more.
-                unconfirmed = False
-            elif self.valid():
+            if self.valid():
                 self.token = int(grant["token"])
                 return True
         return None

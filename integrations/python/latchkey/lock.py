@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import threading
-from typing import TYPE_CHECKING, Any, Dict, Iterable, Optional, Type
+from typing import TYPE_CHECKING, Any, Iterable, Optional, Type
 
 from .arguments import _check_segments, _seconds
 from .concurrency import _cancelled_by
@@ -31,9 +31,7 @@ class Lock:
         self._timeout = _seconds("timeout", timeout)
         if not isinstance(min_hold, (int, float)) or not 0 <= min_hold < math.inf:
             raise ValueError(f"min_hold must be a finite, non-negative number of seconds, but is {min_hold}")
-        self._options: Dict[str, Any] = {"shared": shared}
-        if min_hold:  # earlier servers reject the field
-            self._options["minHoldMs"] = math.ceil(1000 * min_hold)
+        self._options = {"shared": shared, "minHoldMs": math.ceil(1000 * min_hold)}
         self._entered = threading.local()
 
     def acquire(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Lease:

@@ -8,25 +8,19 @@ import threading
 import time
 import uuid
 from typing import TYPE_CHECKING, Any, Dict, List, Set
-from urllib.parse import quote, urlencode
+from urllib.parse import quote
 
 from . import lifecycle
 from .concurrency import _CLEANUP_TIMEOUT, _RESPONSE_GRACE, _Cancelled
 from .credentials import _Binding
-from .errors import CancelledError, LatchkeyError, UnavailableError, _log, _server_status
+from .errors import CancelledError, LatchkeyError, _log
 from .transport import _Request
 from .values import _Value
 
 if TYPE_CHECKING:
     from .client import Client
 
-_REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
 _HELD_MAX = 1000  # keys per request
-
-
-def _data_lost() -> LatchkeyError:
-    """Stands in for the error of a server that is too old to detect the loss."""
-    return UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost")
 
 
 class _Subscription:
@@ -44,8 +38,6 @@ class _Subscription:
         self._leave_timeout = _RESPONSE_GRACE if reachable else 0.0  # 0 until a server may know this subscription
         self._leave_lock = threading.Lock()
         self._left = False
-        self._legacy_zxid = ""
-        self._legacy_until = 0.0
 
     def fetch(
         self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
@@ -57,20 +49,7 @@ class _Subscription:
             self._send_last(report["rejected"], clean=True)
             self._id, self._binding = uuid.uuid4().hex, _Binding()
         self._binding.token = token
-        if time.monotonic() >= self._legacy_until:
-            try:
-                return self._poll(values, report, wait, timeout, cancelled)
-            except LatchkeyError as e:
-                if _server_status(e) != 404 and e.status != 405:
-                    raise
-            if self._cursor:
-                self._cursor = self._legacy_zxid = ""
-            self._legacy_until = time.monotonic() + _REPROBE_INTERVAL
-        try:
-            return self._poll_legacy(values, wait, timeout, cancelled)
-        except LatchkeyError:
-            self._legacy_until = 0  # the 405 may have come from a proxy
-            raise
+        return self._poll(values, report, wait, timeout, cancelled)
 
     def leave(self, rejected: List[Dict[str, Any]], clean: bool) -> None:
         """Sends the last report, once. Unless the exit is clean, the delivery status lists this instance as offline."""
@@ -118,76 +97,14 @@ class _Subscription:
                 return fresh
 
     def _page(self, fields: Dict[str, Any], timeout: float, cancelled: _Cancelled) -> Any:
-        def send(**extra: Any) -> Any:
-            request = self._request({**fields, **extra})
-            try:
-                page = self._client._cluster.attempt(request, timeout, cancelled)
-            except CancelledError:  # the request may have reached the server
-                self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
-                raise
-            self._leave_timeout = _RESPONSE_GRACE
-            return page
-
-        if not self._omitted:
-            return send()
+        request = self._request({**fields, "held": self._omitted})
         try:
-            return send(held=self._omitted)
-        except LatchkeyError as e:
-            if e.status != 400:
-                raise
-        page = send()  # the server predates "held"
-        if not page.get("namespaceExists", True):
-            raise _data_lost()
-        for key in self._omitted if page["reset"] else []:
-            self._require_readable(key, timeout, cancelled)
+            page = self._client._cluster.attempt(request, timeout, cancelled)
+        except CancelledError:  # the request may have reached the server
+            self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
+            raise
+        self._leave_timeout = _RESPONSE_GRACE
         return page
-
-    def _require_readable(self, key: str, timeout: float, cancelled: _Cancelled) -> None:
-        request = _Request("GET", f"{self._path}/value?{urlencode({'key': key})}")
-        try:
-            self._client._cluster.attempt(request, timeout, cancelled)
-        except LatchkeyError as e:
-            if _server_status(e) != 404:
-                raise
-
-    def _poll_legacy(
-        self, values: Dict[str, _Value], wait: float, timeout: float, cancelled: _Cancelled
-    ) -> Dict[str, _Value]:
-        """Polls a server that predates subscriptions, and therefore has no gray values or delivery status."""
-
-        def get(resource: str, limit: float, **query: Any) -> Any:
-            request = _Request("GET", f"{self._path}/{resource}?{urlencode(query)}")
-            return self._client._cluster.attempt(request, limit, cancelled)
-
-        def read(resource: str, **query: Any) -> Any:
-            try:
-                return get(resource, timeout, consistency="linearizable", **query)
-            except LatchkeyError as e:
-                if _server_status(e) in (404, 410):  # the namespace, or that point in its history, is gone
-                    return None
-                raise
-
-        news = get("changes", wait + timeout, after=self._legacy_zxid, waitMs=int(1000 * wait))
-        zxid = news["zxid"]
-        if self._legacy_zxid and news.get("complete"):
-            values = self._apply(values, news["changes"])
-        elif news["changes"] or news["restart"] or not self._legacy_zxid:
-            page = read("values", prefix=self._prefix)
-            if page is None and values and not news["changes"]:
-                raise _data_lost()
-            values = {}
-            zxid = page["zxid"] if page else zxid
-            while page:
-                values = self._apply(values, page["entries"])
-                if "next" not in page:
-                    break
-                page = read("values", prefix=self._prefix, after=page["next"], at=zxid)
-                if page is None:
-                    raise UnavailableError("the keys changed too often while they were being read")
-        else:
-            read("keys", limit=1)  # a partitioned server also reports no changes
-        self._legacy_zxid = str(zxid)
-        return values
 
     def _apply(self, values: Dict[str, _Value], changes: List[Dict[str, Any]]) -> Dict[str, _Value]:
         values = dict(values) if changes else values

@@ -19,7 +19,6 @@ import latchkey
 API = os.environ["LATCHKEY_API"]
 LONG = 120  # no wait that is expected to succeed should time out on a loaded machine
 NOWHERE = "http://127.0.0.1:1"
-NOT_ALLOWED = b"HTTP/1.1 405 Method Not Allowed\r\nContent-Length: 0\r\n\r\n"
 UNAUTHORIZED = b"HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n"
 UNAVAILABLE = b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"
 SILENCE = b""

@@ -3,14 +3,10 @@
 import threading
 
 import latchkey
-from support import API, Base, until
+from support import Base, until
 
 
 class ClientTest(Base):
-    def test_deprecated_patience_sets_the_retry_timeout(self):
-        with latchkey.Client(API, patience=0.25) as client:
-            self.assertEqual((client.retry_timeout, client.patience), (0.25, 0.25))
-
     def test_close_cancels_waits_and_releases_locks(self):
         lease = self.client.lock(self.name).acquire()
         other = self.connect()

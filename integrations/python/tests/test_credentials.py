@@ -1,9 +1,11 @@
 """Tests against the server in $LATCHKEY_SECURED_API, on which they create a user with $LATCHKEY_SECURED_ADMIN_KEY."""
 
 import concurrent.futures
+import itertools
 import json
 import os
 import pathlib
+import re
 import tempfile
 import unittest
 import urllib.request
@@ -138,10 +140,16 @@ class TokenFileTest(Base):
             self.assertEqual(latchkey.Client(API).token, "variable")
             self.assertEqual(latchkey.AsyncClient(API, token_file=self.file).token, self.first)
 
-    def test_a_missing_file_is_an_error_only_as_an_argument(self):
-        self.file.unlink()
-        self.assertRaises(ValueError, latchkey.Client, API, token_file=self.file)
-        with mock.patch.dict(os.environ, LATCHKEY_TOKEN_FILE=str(self.file), LATCHKEY_TOKEN=""):
-            client = self.connect(API)
-        self.rename(self.first)
-        self.assertEqual(client.read(self.name + "/key").value, "first")
+
+class UnusableFileTest(unittest.TestCase):
+    def test_an_unusable_token_or_certificate_file_fails_the_creation_of_the_client(self):
+        variables = {"token_file": "LATCHKEY_TOKEN_FILE", "cert_file": "LATCHKEY_CERT", "ca_file": "LATCHKEY_CA"}
+        with tempfile.TemporaryDirectory() as directory:
+            pathlib.Path(directory, "empty").touch()
+            pathlib.Path(directory, "text").write_text("neither a token\nnor a certificate")
+            for name, (option, variable) in itertools.product(["missing", "empty", "text", "."], variables.items()):
+                file = os.path.join(directory, name)
+                with self.subTest(option=option, file=name):
+                    self.assertRaisesRegex(ValueError, re.escape(file), latchkey.Client, **{option: file})
+                    with mock.patch.dict(os.environ, {"LATCHKEY_TOKEN": "", variable: file}):
+                        self.assertRaisesRegex(ValueError, re.escape(file), latchkey.Client)

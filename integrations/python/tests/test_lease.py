@@ -6,7 +6,7 @@ import threading
 import time
 
 import latchkey
-from support import API, LONG, SILENCE, UNAUTHORIZED, UNAVAILABLE, Base, api, json_response, until
+from support import API, LONG, SILENCE, UNAUTHORIZED, Base, api, json_response, until
 
 
 class LeaseTest(Base):
@@ -81,16 +81,11 @@ class LeaseTest(Base):
                 lease.on_lost(reasons.put)
                 self.assertIn("401", reasons.get(timeout=LONG))
 
-    def test_a_grant_after_a_failed_request_is_confirmed(self):
-        requests = []
-
-        def fail_the_first(request):
-            if b"/acquire" in request:
-                requests.append(request)
-                return UNAVAILABLE if len(requests) == 1 else None
-
-        self.connect(self.proxy(fail_the_first).url).lock(self.name).acquire()
-        self.assertGreaterEqual(len(requests), 3)
+    def test_a_server_that_is_too_old_grants_nothing(self):
+        error = json_response(400, {"type": "urn:latchkey:problem:bad-request", "detail": 'unknown field "minHoldMs"'})
+        client = self.connect(self.proxy(lambda request: error if b'"minHoldMs"' in request else None).url)
+        for acquire in (client.lock(self.name).acquire, client.election(self.name).campaign):
+            self.assertRaisesRegex(latchkey.LatchkeyError, "upgrade the server", acquire)
 
     def test_a_grant_that_never_arrives_leaves_no_minimum_hold(self):
         cancel = threading.Event()

@@ -1,6 +1,7 @@
 """Tests the long-poll protocol."""
 
-from support import LONG, NOT_ALLOWED, Base, api, json_response, until
+import latchkey
+from support import LONG, Base, api, json_response, until
 
 
 class SubscriptionTest(Base):
@@ -18,26 +19,24 @@ class SubscriptionTest(Base):
     def test_a_reload_removes_a_key_only_if_a_server_confirms_its_deletion(self):
         reload = json_response(200, {"cursor": "", "reset": True, "more": False, "changes": []})
         denied = json_response(403, {"detail": "no read permission"})
-        for response_to_held in (denied, json_response(400, {})):  # an earlier release does not support the field
-            self.publish("key", "1")
-            proxy = self.proxy(lambda request: None)
-            view = self.connect(proxy.url).view(self.name).ready(LONG)
-            proxy.rule = lambda request, response=response_to_held: (
-                response if b'"held"' in request else denied if request.startswith(b"GET") else reload
-            )
-            view.refuse("key", "ends the long poll in flight")
-            until(lambda view=view: view.state == "STALE" or not view.snapshot())
-            self.assertEqual(view.snapshot(), {"key": "1"})
-            self.assertEqual((view.state, view.failure.status), ("STALE", 403))
-            api("POST", f"namespaces/{self.name}/releases", {"changes": [{"key": "key", "delete": True}]})
-            proxy.rule = lambda request: None
-            until(lambda view=view: view.state == "LIVE")
-            self.assertEqual((view.snapshot(), view.failure), ({}, None))
+        self.publish("key", "1")
+        proxy = self.proxy(lambda request: None)
+        view = self.connect(proxy.url).view(self.name).ready(LONG)
+        proxy.rule = lambda request: denied if b'"held": ["key"]' in request else reload
+        view.refuse("key", "ends the long poll in flight")
+        until(lambda: view.state == "STALE" or not view.snapshot())
+        self.assertEqual(view.snapshot(), {"key": "1"})
+        self.assertEqual((view.state, view.failure.status), ("STALE", 403))
+        api("POST", f"namespaces/{self.name}/releases", {"changes": [{"key": "key", "delete": True}]})
+        proxy.rule = lambda request: None
+        until(lambda: view.state == "LIVE")
+        self.assertEqual((view.snapshot(), view.failure), ({}, None))
 
-    def test_a_view_works_with_a_server_that_predates_subscriptions(self):
-        self.publish("db/a", "1")
-        proxy = self.proxy(lambda request: NOT_ALLOWED if b"/subscriptions" in request else None)
-        view = self.connect(proxy.url).view(self.name + "/db").ready(LONG)
-        self.publish("db2", "other")
-        self.publish("db/b", "2")
-        until(lambda: view.snapshot() == {"a": "1", "b": "2"})
+    def test_a_view_does_not_load_from_a_server_that_is_too_old(self):
+        for rejection in (
+            json_response(405, {"type": "urn:latchkey:problem:method-not-allowed"}),
+            json_response(400, {"type": "urn:latchkey:problem:bad-request", "detail": 'unknown field "held"'}),
+        ):
+            proxy = self.proxy(lambda request, response=rejection: response if b'"held"' in request else None)
+            view = self.connect(proxy.url).view(self.name)
+            self.assertRaisesRegex(latchkey.LatchkeyError, "upgrade the server", view.ready, LONG)

@@ -15,14 +15,15 @@ has(Leadership, "epoch", "resign", "valid");
 has(View, "ready", "get", "getBytes", "snapshot", "onChange", "close");
 has(View, "state", "getInt", "getNumber", "getBoolean", "getDuration", "getJson", "refuse", "accept");
 has(UnavailableError, "message");
+for (const kind of [Client, Lease, Leadership, View]) has<Disposable & AsyncDisposable>(kind, Symbol.dispose, Symbol.asyncDispose);
 
 /** Typical usage, which is type-checked but never called. */
 export async function worker(client: Client): Promise<string | undefined> {
-  const lease = await client.lock("orders/42").tryAcquire(100);
+  await using lease = await client.lock("orders/42").tryAcquire(100);
   if (!lease) throw new LeaseLostError("held");
   lease.onLost((reason) => reason.length);
   const newer: boolean = lease.token > 1n;
-  const view = await client.view("orders").ready();
+  using view = await client.view("orders").ready();
   view.onChange((before, now) => before["pool.max"] !== now["pool.max"]);
   return newer ? view.get("pool.max", "20") : view.get("pool.max");
 }

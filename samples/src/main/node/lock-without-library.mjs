@@ -1,8 +1,6 @@
 // Holds a lock through the HTTP API. Usage: node lock-without-library.mjs URL
-import net from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 
-net.setDefaultAutoSelectFamily?.(true); // Node.js 18 otherwise tries only the first address of localhost
 const api = process.argv[2] + "/api/v1";
 const ttlMs = 10_000; // the lock is released after this long without a keep-alive
 

@@ -1,8 +1,6 @@
 // Prints a namespace after each release. Usage: node watch-without-library.mjs URL NAMESPACE
-import net from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 
-net.setDefaultAutoSelectFamily?.(true); // Node.js 18 otherwise tries only the first address of localhost
 const api = `${process.argv[2]}/api/v1/namespaces/${encodeURIComponent(process.argv[3])}`;
 const headers = process.env.LATCHKEY_TOKEN ? { Authorization: "Bearer " + process.env.LATCHKEY_TOKEN } : {};
 

@@ -91,6 +91,7 @@ class TypeScriptClientTest {
         assertSucceeds("node", "node_modules/openapi-typescript/bin/cli.js", "../../" + DOCUMENT, "-o", "schema.d.ts");
         assertSucceeds("node", "node_modules/typescript/bin/tsc", "-p", ".");
         assertSucceeds("node", "out/library.js");
+        assertSucceeds("node", "out/required.cjs");
         try (HttpTestServer server = new HttpTestServer()) {
             server.clientPort(); // the AdminServer commands report on the client port
             assertSucceeds("node", "out/program.js", "http://127.0.0.1:" + server.port());

@@ -83,7 +83,7 @@ class LibraryPackagesIT {
     }
 
     @Test
-    void the_npm_package_exports_the_same_names_to_import_and_require() throws Exception {
+    void the_npm_package_exports_the_same_classes_to_import_and_require() throws Exception {
         try (Program program = start("npm", """
                 cd "$WORK"
                 mkdir -p node_modules/latchkey
@@ -91,8 +91,9 @@ class LibraryPackagesIT {
                 tar -xzf latchkey-*.tgz -C node_modules/latchkey --strip-components=1
                 (cd node_modules/latchkey && ls README.md LICENSE latchkey.d.cts latchkey.d.mts)
                 node -e 'import("latchkey").then((esm) => {
-                  assert.match(require.resolve("latchkey"), /cjs$/);
-                  assert.deepStrictEqual(Object.keys(esm), Object.keys(require("latchkey")).sort());
+                  for (const path of ["latchkey", "./node_modules/latchkey/latchkey.cjs"]) {
+                    assert.deepStrictEqual({ ...require(path) }, { ...esm });
+                  }
                   new (require("latchkey").Client)().lock("report");
                 })'
                 """, "")) {

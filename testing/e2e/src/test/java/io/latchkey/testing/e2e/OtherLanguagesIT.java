@@ -20,6 +20,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -138,6 +139,17 @@ class OtherLanguagesIT {
             client.publish(namespace + "/pool.max", "30").toCompletableFuture().join();
             subscriber.awaitOutput("now {");
             assertThat(subscriber.output()).containsPattern("now .*pool.max.*30");
+        }
+    }
+
+    @Test
+    void documented_await_using_example_releases_the_lock() throws Exception {
+        String example = localize(Language.NODE.example(2)).replace("nightly-report", "disposed");
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
+                Program program = Language.NODE.start(dir, "using", example)) {
+            assertThat(program.awaitExit()).as(program.output()).isZero();
+            assertThat(program.output()).containsSubsequence("working with token ", "released");
+            assertThat(client.lock("disposed").tryAcquire()).isPresent();
         }
     }
 
