@@ -97,7 +97,7 @@ visit("the menu works on a phone, and wide tables do not widen the page", PHONE,
 });
 
 visit("text tables need no sideways scrolling on a phone", PHONE, async (page) => {
-  for (const path of ["run/troubleshooting.html", "reference/errors.html", "reference/upgrade-notes.html"]) {
+  for (const path of ["run/troubleshooting.html", "reference/errors.html", "reference/access-control.html"]) {
     await open(page, path);
     await page.locator(".vp-doc table").first().waitFor();
     const overflows = await page.locator(".vp-doc table").evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
@@ -110,8 +110,8 @@ visit("links lead to source files and to the Javadoc", DESKTOP, async (page) => 
   await page.getByRole("link", { name: "OpenAPI specification", exact: true }).click();
   await page.getByText("openapi: 3.1.0").waitFor();
 
-  // The stylesheet of JDK 17 imports a font file that its javadoc tool does not write.
-  await page.route("**/dejavu.css", (route) => route.fulfill({ contentType: "text/css" }));
+  // Javadoc pages declare no icon, so the browser requests the default one of the host.
+  await page.route("**/favicon.ico", (route) => route.fulfill({ status: 204 }));
   await open(page, "reference/java-api.html");
   await page.getByRole("link", { name: "io.latchkey.spring", exact: true }).click();
   await page.getByRole("link", { name: "Locked", exact: true }).first().waitFor();
