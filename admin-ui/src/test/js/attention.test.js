@@ -47,8 +47,6 @@ const CASES = [
   ['a deadlock', warned('deadlock'), {}, 'warn deadlocks 1'],
   ['a possible deadlock', warned('possible-deadlock'), {}, 'warn possibleDeadlocks 1'],
   ["a newer server's warning", warned('future'), {}, 'warn attention 1'],
-  ["an older server's warning", { attention: ['any text'] }, {}, 'warn attention 1'],
-  ['unknown work', {}, { unknown: true }, 'warn attention 1'],
   ['a down server and its warning', { servers: down, ...warned('server-down') }, {}, 'warn down 1'],
   ['a server that is catching up', { servers: [server({ state: 'synchronizing' })] }, {}, 'warn behind 1'],
   ["another server's full disk", { servers: [server({ readOnly: true })] }, {}, 'warn disks 1'],

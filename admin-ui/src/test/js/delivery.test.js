@@ -9,7 +9,6 @@ test('counts instances in every state', () => {
   const report = { applied: 1, gray: 1, pending: 0, clients: [client('applied'), client('gray'), client('asleep'), client('asleep')] };
   assert.deepEqual(countByState(report), [['applied', 1], ['gray', 1], ['asleep', 2]]);
   assert.equal(totalCount(report), 4);
-  assert.deepEqual(countByState({ applied: 3, pending: 1, refused: 0, offline: 0 }), [['applied', 3], ['pending', 1]]); // an older server
 });
 
 test('groups instances by their effective gray release', () => {

@@ -12,7 +12,7 @@ const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
 
 test('converts between the audience form and the API', () => {
   const rule = audienceOf({ percent: '10', labels: { zone: 'a', stage: '' }, addresses: '10.0.0.1, 10.1.0.0/16', instances: [] });
-  assert.deepEqual(rule, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'] });
+  assert.deepEqual(rule, { percent: 10, labels: { zone: 'a' }, addresses: ['10.0.0.1', '10.1.0.0/16'], instances: [] });
   assert.equal(describeAudience(rule), '10%, zone=a, 10.0.0.1, 10.1.0.0/16');
   assert.deepEqual(audienceOf(choiceOf(rule)), rule);
   assert.deepEqual(audienceOf(choiceOf({ instances: ['pod-2'] })).instances, ['pod-2']);

@@ -15,7 +15,7 @@ import { AccessTable, roleBadges, RowAction } from './shared.js';
 const SECONDS = 15;
 
 /** Token filters, as API query parameters. */
-const FILTERS = { neverExpires: 'true', unusedDays: '90', makerGone: 'true' };
+const FILTERS = { neverExpires: 'true', unusedDays: '90', orphaned: 'true' };
 
 /** @param {Record<string, string>} only @param {string} name @param {string} value */
 function toggleFilter(only, name, value) {

@@ -1,5 +1,5 @@
 // Cluster, session and znode endpoints.
-import { authorHeaders, call, callAsAdmin, json, orIfAbsent, query, TIMEOUT_MS } from './transport.js';
+import { authorHeaders, call, callAsAdmin, json, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
 /** The client ports of this server. A port is negative if it is disabled. @return {Promise<import('./types.js').Result<'getPorts'>>} */
@@ -20,7 +20,7 @@ export async function sessions() {
   const answer = await call('GET', '/sessions');
   return { ...answer, sessions: answer.sessions.map(session => ({ ...session, address: session.renewal?.address.replace(/.*:.*/, '[$&]') ?? session.address, ...session.connection })) };
 }
-export const instances = () => call('GET', '/instances').catch(orIfAbsent({ instances: [], total: 0 }));
+export const instances = () => call('GET', '/instances');
 /** Lists the sessions and, in the same form, the instances that subscribe over HTTP. */
 export async function clients() {
   const [answer, http] = await Promise.all([sessions(), instances()]);

@@ -1,5 +1,5 @@
 // Namespace, key and version endpoints.
-import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, read, READ_TIMEOUT_MS, send, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, query, read, READ_TIMEOUT_MS, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
@@ -46,7 +46,7 @@ export async function valuesOf(ns, names) {
   for (let rest = [...names].sort(); rest.length;) {
     const asked = rest.slice(0, NAMED_KEYS_MAX);
     const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values?consistency=linearizable`, { ...json({ keys: asked }), silentMs: READ_TIMEOUT_MS })
-      .catch(orIfUnsupported(async () => ({ entries: (await values(ns)).filter(entry => asked.includes(entry.key)) }))).catch(orIfAbsent({ entries: [] }));
+      .catch(orIfAbsent({ entries: [] }));
     for (const entry of entries) found.set(entry.key, entry);
     rest = rest.filter(name => name > next);
   }

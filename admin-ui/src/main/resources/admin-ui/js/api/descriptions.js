@@ -1,5 +1,5 @@
 // Key description endpoints.
-import { call, json, orIfAbsent, query, read } from './transport.js';
+import { call, json, query, read } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @import { Body, Result } from './types.js' */
@@ -7,7 +7,7 @@ import { namespacePath } from './urls.js';
 const CHANGES_MAX = 200;
 
 /**
- * Loads the descriptions of a namespace, or of one key. An earlier server has none.
+ * Loads the descriptions of a namespace, or of one key.
  * @param {string} ns @param {string} [key]
  */
 export async function descriptions(ns, key) {
@@ -16,9 +16,7 @@ export async function descriptions(ns, key) {
   let after = '';
   do {
     /** @type {Result<'listDescriptions'>} */
-    const page = await read(`${namespacePath(ns)}/descriptions${query({ key, after })}`).catch(
-      orIfAbsent({ descriptions: [] }),
-    );
+    const page = await read(`${namespacePath(ns)}/descriptions${query({ key, after })}`);
     for (const one of page.descriptions) byKey.set(one.key, one.description);
     after = page.next ?? '';
   } while (after);

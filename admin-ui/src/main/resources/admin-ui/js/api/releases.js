@@ -2,7 +2,7 @@
 import { toBase64, toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { draftPath } from './config.js';
-import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, read, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, query, read, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
@@ -31,7 +31,7 @@ export async function grayEventsOf(ns, key, sinceMs) {
   let page;
   do {
     page = await releases(ns, 200, page?.next);
-    events.push(...(page.grayEvents ?? []).filter(event => event.keys.includes(key)));
+    events.push(...page.grayEvents.filter(event => event.keys.includes(key)));
   } while (page.next && page.releases.at(-1)?.timeMs >= sinceMs);
   return events;
 }
@@ -89,26 +89,12 @@ export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns,
 /** @param {string} ns @param {string} [request] lists only its drafts, with their values @return {Promise<import('./types.js').Result<'listDrafts'>>} */
 export const drafts = (ns, request) => read(`${namespacePath(ns)}/drafts${query({ request })}`);
 export const draft = (ns, key) => read(draftPath(ns, key));
-export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request)).catch(orIfUnsupported(() => saveEachDraft(ns, request)));
-async function saveEachDraft(ns, { changes, versions, first, plan, author, comment }) {
-  const saved = [];
-  for (const { key, ifVersion, value, valueBase64, delete: deletion } of changes) {
-    saved.push(await call('PUT', `${draftPath(ns, key)}${query({ base: ifVersion, first: first && JSON.stringify(first), plan: plan && JSON.stringify(plan), deletion })}`, {
-      headers: { 'Content-Type': 'application/octet-stream', ...versionHeaders(versions[key]), ...authorHeaders(author, comment) },
-      body: toBytes(valueBase64 ? { value: valueBase64, encoding: 'base64' } : { value: value ?? '', encoding: 'utf-8' }),
-    }));
-  }
-  return { drafts: saved };
-}
+export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request));
 /** @param {string} [requestRevision] discards the whole request, which must have this revision */
 export const discardDraft = (ns, key, version, requestRevision) => call('DELETE', `${draftPath(ns, key)}${query({ requestRevision })}`, { headers: versionHeaders(version) });
 /** @param {{key: string, version: number}[]} seen @return {Promise<import('./types.js').Result<'approveDrafts'>>} */
 export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));
 export const decline = (ns, seen, comment) => call('POST', `${namespacePath(ns)}/declines`, json({ drafts: seen, comment }));
 
-/**
- * During a rolling upgrade, a load balancer can route the request to a server without this endpoint, which sets `unknown`.
- * @param {string} [namespace]
- * @return {Promise<import('./types.js').Result<'listAttention'> & {unknown?: boolean}>}
- */
-export const attention = namespace => read(`/attention${query({ namespace })}`).catch(orIfAbsent({ rollouts: [], rejected: [], reviews: [], unknown: true }));
+/** @param {string} [namespace] @return {Promise<import('./types.js').Result<'listAttention'>>} */
+export const attention = namespace => read(`/attention${query({ namespace })}`);

@@ -4,7 +4,7 @@ import { namespacePath } from './urls.js';
 
 const rolloutsPath = ns => `${namespacePath(ns)}/rollouts`;
 
-/** During a rolling upgrade, a load balancer can route the request to a server that predates rollouts. */
+/** A namespace that does not exist has none. */
 export const rollouts = ns => read(rolloutsPath(ns)).then(answer => answer.rollouts, orIfAbsent([]));
 export const rollout = (ns, number) => read(`${rolloutsPath(ns)}/${number}`);
 export const startRollout = (ns, request) => call('POST', rolloutsPath(ns), json(request));

@@ -16,9 +16,6 @@ export class Problem extends Error {
 /** Returns a rejection handler that replaces a 404 response. For example, a namespace does not exist until its first key is published. */
 export const orIfAbsent = fallback => e => { if (e.status === 404) return fallback; throw e; };
 
-/** Handles the failure of an operation that the server is too old to have, as another cluster may be. @param {() => Promise<any>} alternative */
-export const orIfUnsupported = alternative => e => { if (e.status === 405) return alternative(); throw e; };
-
 /** Whether a write failed because of a concurrent update. @param {any} e */
 export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:latchkey:problem:changed-since';
 

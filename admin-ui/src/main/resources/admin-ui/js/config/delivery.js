@@ -130,10 +130,8 @@ export function DeliveryProgress({ counts, latency, ns = '', name = '', value = 
 const ORDER = ['refused', 'overridden', 'restart', 'offline', 'pending', 'unconfirmed', 'gray', 'applied'];
 const placeOf = client => ORDER.indexOf(client.state);
 
-/** The gray values of an instance. Older servers report only the release numbers. */
-const Gray = ({ client }) => html`${client.grayValues
-  ? client.grayValues.map(one => html`<div class="small">${escapeInvisible(one.key)}${isInline(one) && html`: <${Value} name=${one.key} content=${one} />`} <span class="quiet">${sourceName(one)}</span></div>`)
-  : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
+/** The gray values of an instance. */
+const Gray = ({ client }) => html`${client.grayValues.map(one => html`<div class="small">${escapeInvisible(one.key)}${isInline(one) && html`: <${Value} name=${one.key} content=${one} />`} <span class="quiet">${sourceName(one)}</span></div>`)}`;
 
 /** Why an instance does not use a value. The reason often quotes the value, so it is masked in the same way. */
 export function Reason({ name, text }) {

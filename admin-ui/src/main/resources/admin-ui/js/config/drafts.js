@@ -38,14 +38,6 @@ const nameOf = drafts =>
     .map(draft => draft.key)
     .join(', ');
 
-/** @param {string} ns @param {Draft[]} drafts */
-async function discard(ns, drafts) {
-  // An earlier server has no revisions, and discards one draft at a time.
-  for (const { key, version, requestRevision } of drafts[0].requestRevision ? [drafts[0]] : drafts) {
-    await api.discardDraft(ns, key, version, requestRevision);
-  }
-}
-
 /**
  * @param {RequestProps & {action: EndAction, partial: boolean, onClose: () => void}} props `drafts`: as they were when
  *   it opened; `partial`: whether the request has other drafts that lose their approvals
@@ -55,7 +47,7 @@ function EndDialog({ ns, drafts, action, partial, onClose }) {
   /** @param {{target: HTMLFormElement}} event */
   const end = async event => {
     if (action === 'decline') await api.decline(ns, drafts.map(toSeen), new FormData(event.target).get('comment'));
-    else await discard(ns, drafts);
+    else await api.discardDraft(ns, drafts[0].key, drafts[0].version, drafts[0].requestRevision);
     toast(t(`drafts.done.${action}`, { n }));
   };
   const reason = html`<label class="field"><span>${t('drafts.reason')}</span>

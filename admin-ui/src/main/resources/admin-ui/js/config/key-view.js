@@ -195,7 +195,6 @@ export function KeyView({ ns, name, names, nsState }) {
       <a href=${`${link('config', ns)}?tab=drafts`}>${t('key.proposed.see')}</a>
       ${write.allowed && proposed.kind === 'PUT' && html`<button type="button" id="take-draft" onClick=${() => setQuery({ take: '1' }, true)}>${t('key.proposed.take')}</button>`}
       <${Age} ms=${proposed.timeMs} /></div>`}
-    ${nsState.pendingUnknown && html`<div class="banner warn" role="status">${t('pending.unknown')}</div>`}
     <${ActiveRollouts} ns=${ns} rollouts=${rollouts} mayWrite=${write.allowed} onChanged=${nsState.refresh} />
     ${gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh} />`)}
     ${dirty && newest.version !== draft.base.version && html`<div class="banner warn" role="alert">

@@ -66,7 +66,6 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
         { name: t('namespace.remove'), icon: 'delete', danger: true, act: () => setDialog('remove') },
       ]} />`}
     </div>
-    ${nsState.pendingUnknown && html`<div class="banner warn" role="status">${t('pending.unknown')}</div>`}
     ${nsState.crashes.filter(crash => !isCrashDismissed(crash)).map(crash => html`<div key=${crash.release} class="banner bad" role="status"><${CrashNotice} crash=${crash} /></div>`)}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
     <${ActiveRollouts} compact=${shown !== 'keys'} ns=${ns} rollouts=${nsState.rollouts} mayWrite=${write} onChanged=${nsState.refresh} />

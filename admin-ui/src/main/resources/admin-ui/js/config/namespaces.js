@@ -53,7 +53,7 @@ export function useNamespaceState(ns) {
   const { answer, refresh } = usePolled(ns ? load : null, POLL_S, [ns]);
   return {
     drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE,
-    crashes: answer?.crashes ?? NONE, pendingUnknown: Boolean(answer?.unknown), formats: answer?.formats ?? null, refresh,
+    crashes: answer?.crashes ?? NONE, formats: answer?.formats ?? null, refresh,
   };
 }
 

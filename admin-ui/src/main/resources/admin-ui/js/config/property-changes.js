@@ -26,16 +26,9 @@ export function keysTogether(steps) {
 
 /** @param {Texts} texts @param {AbortSignal} signal */
 function compare({ ns, name, before, after, written, deleted }, signal) {
-  const alone = () => api.compareProperties(ns, { key: name, before, after }, signal);
-  if (!written && !deleted) return alone();
   const [writtenKeys, deletedKeys] = [written, deleted].map(keys => (keys ? keys.split('\n') : []));
-  return api
-    .compareProperties(ns, { key: name, before, after, writtenKeys, deletedKeys }, signal)
-    .catch((/** @type {unknown} */ e) => {
-      // An earlier server rejects these fields.
-      if (e instanceof api.Problem && e.status === 400) return alone();
-      throw e;
-    });
+  const together = written || deleted ? { writtenKeys, deletedKeys } : {};
+  return api.compareProperties(ns, { key: name, before, after, ...together }, signal);
 }
 
 /**

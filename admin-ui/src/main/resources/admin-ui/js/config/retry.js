@@ -9,9 +9,6 @@ import { rolloutName } from './rollout-summary.js';
 /** @import { Schema } from '../api/types.js' */
 /** @import { Change } from './change.js' */
 
-/** An earlier server reports no base version, so any key may have changed. */
-const UNKNOWN_BASE = -1;
-
 /**
  * Only an unedited retry keeps the approval. After a key has changed, the server rejects it, so the user has to edit.
  * @param {string} ns @param {Schema<'RolloutStatus'>} rollout @param {boolean} edit
@@ -23,11 +20,11 @@ export async function retryOf(ns, rollout, edit) {
   const plan = { steps: rollout.steps, holdMs, onHarm, exclude, allowUnverified, ...(later && { at }) };
   const steps = await stepsTo(
     ns,
-    rollout.changes.map(({ key, after, base }) => [key, contentOf(after), base ?? UNKNOWN_BASE]),
+    rollout.changes.map(({ key, after, base }) => [key, contentOf(after), /** @type {number} */ (base)]),
   );
   const title = t('rollout.retry.title', { name: rolloutName(rollout) });
   const change = { ns, title, steps, form: { comment, plan: formOf(plan) } };
-  if (edit || steps.some(step => step.late && step.base !== UNKNOWN_BASE)) {
+  if (edit || steps.some(step => step.late)) {
     return { ...change, editable: true, selectable: true };
   }
   return {

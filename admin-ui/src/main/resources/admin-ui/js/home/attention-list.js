@@ -100,7 +100,7 @@ function lineOf(item) {
     case 'warning':
       return { details: warningText(item.warning) };
     case 'unknown':
-      return { details: item.error ? t('rollout.outdated', { reason: item.error.message }) : t('pending.unknown') };
+      return { details: t('rollout.outdated', { reason: item.error.message }) };
   }
 }
 

@@ -15,8 +15,7 @@ const RECENT_MS = 2 * ALL_SECONDS * 1000;
 const load = api.lockHistory;
 
 /**
- * Returns the latest holds that the user may read, or null while loading. There are none if the history is unavailable,
- * as on a server of an earlier release.
+ * Returns the latest holds that the user may read, or null while loading. There are none if the history is unavailable.
  * @param {number} clockOffsetMs the server's time minus the browser's
  */
 export function useLatestHolds(clockOffsetMs) {

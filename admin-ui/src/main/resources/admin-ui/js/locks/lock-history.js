@@ -81,7 +81,7 @@ export function LockHistory({ path }) {
   const { answer, error } = usePolled(() => loadHistory(filters), path && !selected ? 5 : 30, [filters]);
   return html`<section class="panel" id="lock-history">
     <div class="heading"><h2>${t(path ? 'holds.title' : 'holds.all')}</h2><${Filters} atMs=${atMs} around=${around} lost=${filters.lost} /></div>
-    ${error && html`<div class="banner bad" role="alert">${/** @type {any} */ (error).status === 404 ? t('holds.unsupported') : error.message}</div>`}
+    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${answer ? html`<${Gaps} history=${answer} />` : !error && html`<${Skeleton} />`}
     ${answer?.holds.length === 0 && html`<p class="empty">${t('holds.none')}</p>`}
     ${answer?.preceding && html`<p class="banner plain" role="status">${t('holds.preceding')}</p>`}

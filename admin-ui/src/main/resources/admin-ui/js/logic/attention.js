@@ -4,7 +4,7 @@
 import { memberProblems, verdictOf } from './health.js';
 import { isScheduled } from './rollout.js';
 
-/** `unknown` is set if the server is too old to report it. @typedef {Result<'listAttention'> & {unknown?: boolean}} Work */
+/** @typedef {Result<'listAttention'>} Work */
 /** @typedef {NonNullable<Work['crashes']>[number]} Crash */
 /** @typedef {NonNullable<Status['warnings']>[number]} Warning */
 /**
@@ -15,7 +15,7 @@ import { isScheduled } from './rollout.js';
  *   | {kind: 'gray', gray: NonNullable<Work['grayReleases']>[number]}
  *   | {kind: 'members' | 'deadlocks', verdict: Verdict}
  *   | {kind: 'warning', warning: Warning}
- *   | {kind: 'unknown', error?: Error}} Subject
+ *   | {kind: 'unknown', error: Error}} Subject
  */
 /** A plain item is in progress and needs no action from this user. @typedef {Subject & {tone: 'bad'|'warn'|'plain'}} Item */
 
@@ -46,8 +46,7 @@ function isWaitingForUser(review, user) {
 const startOf = rollout => (isScheduled(rollout) && rollout.at ? Date.parse(rollout.at) : 0);
 
 /** @param {Work} work @param {string} user */
-function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [], unknown }, user) {
-  if (unknown) return [itemOf('warn', { kind: 'unknown' })];
+function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [] }, user) {
   return [
     ...crashes.map(crash => itemOf('bad', { kind: 'crash', crash })),
     ...rollouts
@@ -63,8 +62,7 @@ function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [
 
 /** @param {Status} status */
 function clusterItems(status) {
-  // An older server reports only the messages.
-  const warnings = status.warnings ?? status.attention?.map(message => ({ kind: 'other', message })) ?? [];
+  const { warnings = [] } = status;
   const members = memberProblems(status);
   const deadlocks = Object.entries({ deadlocks: 'deadlock', possibleDeadlocks: 'possible-deadlock' })
     .map(([word, kind]) => verdictOf('warn', word, { n: warnings.filter(warning => warning.kind === kind).length }))

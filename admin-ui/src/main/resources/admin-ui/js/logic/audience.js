@@ -8,12 +8,12 @@ const NAMES_SHOWN = 5;
 /** @type {Choice} */
 export const NOTHING_CHOSEN = { percent: '', labels: {}, addresses: '', instances: [] };
 
-/** Omits an empty `instances`, which older servers would reject as an unknown field. @param {Choice} choice @return {Audience} */
+/** @param {Choice} choice @return {Audience} */
 export const audienceOf = ({ percent, labels, addresses, instances }) => ({
   percent: percent === '' ? 100 : Number(percent),
   labels: Object.fromEntries(Object.entries(labels).filter(([, value]) => value)),
   addresses: addresses.split(/[\s,;]+/).filter(Boolean),
-  ...(instances.length ? { instances } : {}),
+  instances,
 });
 
 /** @param {Audience} audience @return {Choice} */

@@ -38,7 +38,7 @@ const activeLocks = async words => (await api.findLocks(parseFencingToken(words)
 
 async function locks(words) {
   const active = await activeLocks(words);
-  const free = await findFreeLocks(words, active).catch(() => []); // an earlier server has no history
+  const free = await findFreeLocks(words, active).catch(() => []); // a failure of the history must not hide the active locks
   return [
     ...active.map(lock => ({ icon: 'locks', text: lock.name, more: lock.holders[0]?.owner || '', href: link('locks', lock.path) })),
     ...free.map(one => ({ ...one, icon: 'locks', more: t('locks.free.hit') })),

@@ -34,26 +34,7 @@ class LoadingIT extends BrowserTestBase {
     }
 
     @Test
-    void pending_work_is_shown_as_unknown_until_the_server_reports_it() throws Exception {
-        others.publish("upgrading", "size", "20");
-        proxy.hide("/attention");
-
-        browser.open(proxy.address() + "/#/config/upgrading");
-        browser.see("#keys", "size");
-        browser.see("main .banner", "Pending work is unknown");
-        browser.open(proxy.address() + "/#/config/upgrading/size");
-        browser.seeEditorText("20");
-        browser.see("main .banner", "Pending work is unknown");
-        go("home");
-        browser.see("#attention", "Pending work is unknown");
-
-        proxy.restore("/attention");
-        browser.awaitAbsent("main", "Pending work is unknown");
-        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/attention"));
-    }
-
-    @Test
-    void locks_page_works_without_a_history_until_the_server_has_one() throws Exception {
+    void locks_page_works_while_the_history_is_unavailable() throws Exception {
         try (LockClient client = TolerantClients.lockClient(cluster.server(1))) {
             client.lock("brief").acquire().close();
         }

@@ -3,7 +3,6 @@ package io.latchkey.testing.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.testing.e2e.Cluster;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -101,31 +100,5 @@ class OtherClustersIT {
         browser.fill(form + " input[name=password]", PASSWORD);
         browser.press(Keys.ENTER);
         browser.awaitAbsent(form, "");
-    }
-
-    @Test
-    @Tag("long")
-    void values_are_shown_and_drafts_are_saved_on_a_server_without_batch_operations(@TempDir Path dir)
-            throws Exception {
-        try (Cluster cluster = Cluster.startedWithHttp(dir, 1, "adminKeyRequired: false");
-                PathProxy earlier = new PathProxy(URI.create(cluster.api(1)), "/drafts", "/values");
-                Browser browser = new Browser()) {
-            ConcurrentEditor editor = new ConcurrentEditor(cluster.api(1));
-            editor.publish("orders-dev", "pool.max", "twenty");
-            editor.publish("orders-prod", "pool.max", "ten");
-
-            browser.open(earlier.address() + "/#/config/orders-dev");
-            browser.see("main", "twenty");
-            browser.open(earlier.address() + "/#/config/orders-dev?tab=compare");
-            browser.click("#sides input[aria-label='pool.max']");
-            browser.click(".copy-to", "Copy 1 to orders-prod");
-            browser.fill("dialog input[name=author]", "Ann");
-            browser.click("dialog button[name=draft]");
-            browser.see(".toast", "Saved 1 draft in orders-prod");
-
-            browser.open(cluster.api(1) + "/#/config/orders-prod?tab=drafts");
-            browser.see("main", "twenty");
-            assertThat(editor.text("orders-prod", "pool.max")).isEqualTo("ten");
-        }
     }
 }

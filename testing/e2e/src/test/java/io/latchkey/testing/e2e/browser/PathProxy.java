@@ -3,12 +3,10 @@ package io.latchkey.testing.e2e.browser;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +20,6 @@ final class PathProxy implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = vertx.createHttpClient();
     private final URI server;
-    private final List<String> unsupportedPosts;
     private final int port;
     private final Set<String> missingPaths = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<Void>> heldPaths = new ConcurrentHashMap<>();
@@ -31,9 +28,7 @@ final class PathProxy implements AutoCloseable {
 
     private record Detour(String part, URI server, CompletableFuture<Void> used) {}
 
-    /** @param unsupportedPosts the ends of the paths for which POST fails with status 405, as on an earlier server */
-    PathProxy(URI server, String... unsupportedPosts) throws Exception {
-        this.unsupportedPosts = List.of(unsupportedPosts);
+    PathProxy(URI server) throws Exception {
         this.server = server;
         HttpServer proxy = vertx.createHttpServer().requestHandler(this::forward);
         port = proxy.listen(0, "127.0.0.1")
@@ -47,7 +42,7 @@ final class PathProxy implements AutoCloseable {
         return "http://localhost:" + port + PATH;
     }
 
-    /** Responds with status 404 to the paths that have this suffix, as an earlier server would. */
+    /** Responds with status 404 to the paths that have this suffix. */
     void hide(String suffix) {
         missingPaths.add(suffix);
     }
@@ -108,10 +103,6 @@ final class PathProxy implements AutoCloseable {
     private void forward(HttpServerRequest incoming) {
         if (!incoming.uri().startsWith(PATH + "/") || missingPaths.stream().anyMatch(incoming.path()::endsWith)) {
             reject(incoming, 404, "not-found");
-            return;
-        } else if (incoming.method() == HttpMethod.POST
-                && unsupportedPosts.stream().anyMatch(incoming.path()::endsWith)) {
-            reject(incoming, 405, "method-not-allowed");
             return;
         }
         incoming.pause();
