@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs warnings that may occur a thousand times per second, with a count of those suppressed. Per kind, the same
@@ -35,19 +36,25 @@ public final class RateLimitedLogger {
 
     /** @param kind one of a few constants, never peer-controlled */
     public void warn(String kind, String message) {
-        long now = nanoClock.getAsLong();
-        warn(silences.computeIfAbsent(kind, k -> new Silence(now - QUIET_NANOS)), now, message);
+        log(Level.WARN, kind, message, QUIET_NANOS);
+    }
+
+    /** Like {@link #warn}, for a problem that lasts until an operator acts. */
+    public void error(String kind, String message) {
+        log(Level.ERROR, kind, message, QUIET_NANOS);
     }
 
     /**
      * Warns only if the problem persists, for conditions that are briefly normal, such as while servers start together.
      */
     public void warnIfPersistent(String kind, String message) {
-        long now = nanoClock.getAsLong();
-        warn(silences.computeIfAbsent(kind, k -> new Silence(now)), now, message);
+        log(Level.WARN, kind, message, 0);
     }
 
-    private void warn(Silence silence, long now, String message) {
+    /** @param elapsedNanos how much of the quiet period before the first message counts as elapsed */
+    private void log(Level level, String kind, String message, long elapsedNanos) {
+        long now = nanoClock.getAsLong();
+        Silence silence = silences.computeIfAbsent(kind, _ -> new Silence(now - elapsedNanos));
         if (!message.equals(silence.logged) || now - silence.seenNanos > RESET_NANOS) {
             silence.quietNanos = QUIET_NANOS;
         }
@@ -63,7 +70,7 @@ public final class RateLimitedLogger {
         silence.suppressed = 0;
         silence.quietNanos = Math.min(GROWTH * silence.quietNanos, QUIET_NANOS_MAX);
         silence.logged = message;
-        log.warn("{}{}", message, more);
+        log.atLevel(level).log("{}{}", message, more);
     }
 
     /** Marks the problem as resolved, so that the next warning of this kind is logged immediately. */

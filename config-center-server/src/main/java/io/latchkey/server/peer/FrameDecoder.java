@@ -71,7 +71,7 @@ final class FrameDecoder {
                 frame = null;
                 length = 0;
                 headerBytes = 0;
-                seal.verify(full, isStatus, mac);
+                seal.verify(full, mac);
                 if (contents == null) {
                     sink.frame(full, isStatus);
                 } else {

@@ -4,9 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Writes the frames of one direction of a link for a {@link FrameDecoder}. With a {@linkplain FrameMac#isBatched batched
- * MAC}, the frames have no MAC of their own. Their byte stream is cut into batches instead, and each batch is sent as
- * one authenticated frame. A frame can span batches. Not thread-safe.
+ * Writes the frames of one direction of a link for a {@link FrameDecoder}. With a {@link FrameMac}, their byte stream
+ * is cut into batches, and each batch is sent as one authenticated frame. A frame can span batches. Not thread-safe.
  */
 final class FrameEncoder {
     /**
@@ -29,13 +28,13 @@ final class FrameEncoder {
         int bytes = FrameDecoder.HEADER_BYTES + frame.length;
         return mac.isBatched()
                 ? bytes + (bytes / BATCH_BYTES_MAX + 1) * (FrameDecoder.HEADER_BYTES + mac.bytes())
-                : bytes + mac.bytes();
+                : bytes;
     }
 
     /** Appends a frame, which is complete only after {@link #finish}. */
     void append(ByteBuf out, byte[] frame, boolean isStatus) {
         if (!mac.isBatched()) {
-            writeSigned(out, frame, frame.length, isStatus);
+            out.writeInt(header(frame.length, isStatus)).writeBytes(frame);
             return;
         }
         if (!batch.isWritable(FrameDecoder.HEADER_BYTES)) {
@@ -55,17 +54,12 @@ final class FrameEncoder {
     /** Appends the current batch, if there is one. */
     void finish(ByteBuf out) {
         if (batch.isReadable()) {
-            writeSigned(out, batch.array(), batch.readableBytes(), false);
+            // Sign first: if the buffer cannot grow, the peer then detects the gap and closes the link.
+            int length = batch.readableBytes();
+            byte[] signature = mac.sign(batch.array(), length);
+            out.writeInt(length + mac.bytes()).writeBytes(batch.array(), 0, length).writeBytes(signature);
             batch.clear();
         }
-    }
-
-    private void writeSigned(ByteBuf out, byte[] frame, int length, boolean isStatus) {
-        // Sign first: if the buffer cannot grow, the peer then detects the gap and closes the link.
-        byte[] signature = mac.sign(frame, length, isStatus);
-        out.writeInt(header(length + mac.bytes(), isStatus))
-                .writeBytes(frame, 0, length)
-                .writeBytes(signature);
     }
 
     private static int header(int length, boolean isStatus) {

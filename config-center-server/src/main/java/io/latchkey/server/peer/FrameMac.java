@@ -2,108 +2,76 @@ package io.latchkey.server.peer;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates the frames of one direction of a link with a MAC over each frame, its kind and its sequence number.
- * This detects modified, replayed, dropped and reordered frames. Frames are not encrypted, and there is no MAC without
- * a secret. Not thread-safe; frames must be signed in sending order.
+ * Authenticates one direction of a link with an AES-GMAC over each {@linkplain FrameEncoder batch} and its
+ * sequence number. This detects modified, replayed, dropped and reordered batches. Far more CPUs accelerate GMAC than
+ * SHA-256. Frames are not encrypted, and there is no MAC without a secret. Not thread-safe; batches must be signed in
+ * sending order.
  */
 final class FrameMac {
     private static final int MAC_BYTES = 16;
     private static final int GCM_NONCE_BYTES = 12;
     private static final byte[] NOTHING = {};
 
-    private final @Nullable Algorithm algorithm;
-    private final boolean batched;
+    private final @Nullable Gmac gmac;
     private long sequence;
 
-    private interface Algorithm {
-        /** @param position the sequence number and the kind, which never repeat for a key */
-        byte[] compute(byte[] position, byte[] frame, int length);
+    private record Gmac(Cipher cipher, SecretKeySpec key) {
+        byte[] compute(byte[] nonce, byte[] frame, int length) {
+            try {
+                cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(MAC_BYTES * Byte.SIZE, nonce));
+                cipher.updateAAD(frame, 0, length);
+                return cipher.doFinal();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("cannot compute an AES-GMAC", e);
+            }
+        }
     }
 
-    private FrameMac(@Nullable Algorithm algorithm, boolean batched) {
-        this.algorithm = algorithm;
-        this.batched = batched;
+    private FrameMac(@Nullable Gmac gmac) {
+        this.gmac = gmac;
     }
 
     static FrameMac none() {
-        return new FrameMac(null, false);
+        return new FrameMac(null);
     }
 
-    /** Returns an HMAC-SHA256 for each frame, as before {@link ProtocolVersions#BATCH_VERSION}. */
+    /** @param key must sign only one stream, because a repeated nonce would allow forgeries */
     static FrameMac with(byte[] key) {
-        Mac mac = PeerSecret.hmac(key);
-        return new FrameMac(
-                (position, frame, length) -> {
-                    mac.update(position);
-                    mac.update(frame, 0, length);
-                    return Arrays.copyOf(mac.doFinal(), MAC_BYTES);
-                },
-                false);
-    }
-
-    /**
-     * Returns an AES-GMAC for each {@linkplain FrameEncoder batch}. Far more CPUs accelerate it than SHA-256.
-     *
-     * @param key must sign only one stream, because a repeated nonce would allow forgeries
-     */
-    static FrameMac forBatches(byte[] key) {
-        Cipher cipher;
         try {
-            cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            return new FrameMac(new Gmac(Cipher.getInstance("AES/GCM/NoPadding"), new SecretKeySpec(key, "AES")));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM is not available", e);
         }
-        SecretKeySpec aesKey = new SecretKeySpec(key, "AES");
-        return new FrameMac((position, frame, length) -> gmac(cipher, aesKey, position, frame, length), true);
     }
 
-    private static byte[] gmac(Cipher cipher, SecretKeySpec key, byte[] position, byte[] frame, int length) {
-        try {
-            byte[] nonce = Arrays.copyOf(position, GCM_NONCE_BYTES);
-            cipher.init(Cipher.ENCRYPT_MODE, key, new GCMParameterSpec(MAC_BYTES * Byte.SIZE, nonce));
-            cipher.updateAAD(frame, 0, length);
-            return cipher.doFinal();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("cannot compute an AES-GMAC", e);
-        }
-    }
-
-    /** Returns whether the authenticated frames are batches, which contain the link's own frames. */
+    /** Returns whether there is a MAC, so that the stream's frames are batches, which contain the link's own frames. */
     boolean isBatched() {
-        return batched;
+        return gmac != null;
     }
 
     /** Returns the number of bytes that the MAC adds to a frame. */
     int bytes() {
-        return algorithm == null ? 0 : MAC_BYTES;
-    }
-
-    /** Returns the MAC of the next frame. */
-    byte[] sign(byte[] frame, boolean isStatus) {
-        return sign(frame, frame.length, isStatus);
+        return gmac == null ? 0 : MAC_BYTES;
     }
 
     /** Returns the MAC of the next frame, which is at the start of an array. */
-    byte[] sign(byte[] frame, int length, boolean isStatus) {
-        if (algorithm == null) {
+    byte[] sign(byte[] frame, int length) {
+        if (gmac == null) {
             return NOTHING;
         }
-        ByteBuffer position =
-                ByteBuffer.allocate(Long.BYTES + 1).putLong(sequence++).put((byte) (isStatus ? 1 : 0));
-        return algorithm.compute(position.array(), frame, length);
+        ByteBuffer nonce = ByteBuffer.allocate(GCM_NONCE_BYTES).putLong(sequence++);
+        return gmac.compute(nonce.array(), frame, length);
     }
 
     /** @throws ProtocolException if the value is not the MAC of the next frame */
-    void verify(byte[] frame, boolean isStatus, byte[] value) throws ProtocolException {
-        if (algorithm != null && !PeerSecret.constantTimeEquals(sign(frame, isStatus), value)) {
+    void verify(byte[] frame, byte[] value) throws ProtocolException {
+        if (gmac != null && !PeerSecret.constantTimeEquals(sign(frame, frame.length), value)) {
             throw new ProtocolException("the frame failed its integrity check");
         }
     }

@@ -49,7 +49,6 @@ final class GossipBarrier {
 
     /** The state of one link. */
     final class Link {
-        private final boolean supported;
         private final Runnable sendGossip;
         private final Consumer<byte[]> send;
         private long lastFrameTicks = ticks;
@@ -60,8 +59,7 @@ final class GossipBarrier {
         private long completedRound;
         private List<Integer> serving = List.of();
 
-        private Link(boolean supported, Runnable sendGossip, Consumer<byte[]> send) {
-            this.supported = supported;
+        private Link(Runnable sendGossip, Consumer<byte[]> send) {
             this.sendGossip = sendGossip;
             this.send = send;
         }
@@ -94,7 +92,7 @@ final class GossipBarrier {
         }
 
         private void request(Round round) {
-            if (supported && !requested) {
+            if (!requested) {
                 requested = true;
                 send.accept(Buffer.buffer()
                         .appendByte(REQUEST)
@@ -103,9 +101,8 @@ final class GossipBarrier {
             }
         }
 
-        /** An older server cannot respond, so its gossip arrives only periodically. */
         private boolean hasCompleted(Round round) {
-            return !supported || completedRound >= round.number();
+            return completedRound >= round.number();
         }
     }
 
@@ -116,12 +113,11 @@ final class GossipBarrier {
     }
 
     /**
-     * @param version the link's peer protocol version
      * @param sendGossip sends the pending gossip on the link
      * @param send sends a message after that gossip
      */
-    Link linkUp(int peer, int version, Runnable sendGossip, Consumer<byte[]> send) {
-        Link link = new Link(version >= ProtocolVersions.GOSSIP_BARRIER_VERSION, sendGossip, send);
+    Link linkUp(int peer, Runnable sendGossip, Consumer<byte[]> send) {
+        Link link = new Link(sendGossip, send);
         links.put(peer, link);
         return link;
     }
@@ -184,7 +180,7 @@ final class GossipBarrier {
         }
         Link toLeader = links.get(leader);
         List<Integer> required = new ArrayList<>(List.of(leader));
-        required.addAll(toLeader != null && toLeader.supported ? toLeader.serving : servingPeers());
+        required.addAll(toLeader != null ? toLeader.serving : servingPeers());
         for (int peer : required) {
             Link link = links.get(peer);
             if (peer != self && (link == null || !link.hasCompleted(round))) {

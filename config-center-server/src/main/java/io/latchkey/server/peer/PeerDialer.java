@@ -1,5 +1,6 @@
 package io.latchkey.server.peer;
 
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.security.tls.ServerTls;
 import io.netty.channel.ConnectTimeoutException;
@@ -57,6 +58,7 @@ final class PeerDialer {
             PeerHandshake handshake,
             PeerLinkRegistry links,
             RateLimitedLogger log,
+            ActiveAlerts alerts,
             DuplicateServerIdDetector duplicateIds,
             RandomGenerator random,
             @Nullable ServerTls tls) {
@@ -86,6 +88,7 @@ final class PeerDialer {
     /** Abandons any attempt in progress, because a link now exists. */
     void linkUp() {
         context.log().reset(warningKey());
+        context.alerts().clear(warningKey());
         leave(Stage.LINKED);
     }
 
@@ -187,7 +190,14 @@ final class PeerDialer {
         dialLater();
     }
 
-    /** Returns the key for rate-limiting warnings. */
+    private void onVersionMismatch(PeerAddress address, ProtocolVersions versions) {
+        String message = "cannot connect to server " + peer + " at " + address + ": " + versions.describeMismatch();
+        context.log().error(warningKey(), message);
+        context.alerts().raiseTransient(warningKey(), message);
+        dialLater();
+    }
+
+    /** Returns the key of this dialer's warnings and alerts. */
     private String warningKey() {
         return "dial " + peer;
     }
@@ -230,6 +240,10 @@ final class PeerDialer {
                 dialLater();
                 return;
             }
+            if (response instanceof HandshakeMessage.Rejected refused && refused.reason() == RejectReason.VERSION) {
+                onVersionMismatch(address, refused.versions());
+                return;
+            }
             HandshakeMessage.Welcome welcome = context.handshake().verifyWelcome(hello, response);
             PeerSecret secret = context.handshake().secret(hello, welcome);
             context.vertx().cancelTimer(timeoutTimer);
@@ -239,8 +253,7 @@ final class PeerDialer {
                     .add(
                             peer,
                             socket,
-                            new PeerHandshake.LinkParameters(
-                                    welcome.version(), secret.fromAcceptor(), secret.fromDialer()));
+                            new PeerHandshake.LinkParameters(secret.fromAcceptor(), secret.fromDialer()));
         }
 
         @Override

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Frequent, small gossip messages that servers exchange in addition to their {@link PeerStatus}. A message never starts
- * like a status, which is JSON, so earlier releases ignore it. Called on the event loop of the links.
+ * like a status, which is JSON. Called on the event loop of the links.
  */
 public interface PeerGossip {
     /** Sends nothing and ignores all messages. */

@@ -25,10 +25,7 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     @Nullable
     Rejection check(HandshakeMessage.Hello hello, boolean known) {
         if (hello.versions().newestInCommonWith(ProtocolVersions.SUPPORTED) == 0) {
-            return new Rejection(
-                    RejectReason.VERSION,
-                    "the peer supports " + hello.versions() + " of the peer protocol, but this server supports "
-                            + ProtocolVersions.SUPPORTED);
+            return new Rejection(RejectReason.VERSION, hello.versions().describeMismatch());
         }
         String cluster = config.credentials().cluster();
         if (!hello.cluster().equals(cluster)) {
@@ -88,10 +85,7 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     HandshakeMessage.Welcome verifyWelcome(HandshakeMessage.Hello hello, HandshakeMessage response)
             throws ProtocolException {
         if (response instanceof HandshakeMessage.Rejected refused) {
-            String versions = refused.reason() == RejectReason.VERSION
-                    ? " (the peer supports " + refused.versions() + ", this server " + ProtocolVersions.SUPPORTED + ")"
-                    : "";
-            throw new ProtocolException("the peer rejected this server: " + refused.reason().advice + versions);
+            throw new ProtocolException("the peer rejected this server: " + refused.reason().advice);
         }
         if (!(response instanceof HandshakeMessage.Welcome welcome)) {
             throw new ProtocolException("unexpected handshake response");
@@ -127,10 +121,6 @@ record PeerHandshake(PeerConfig config, SecureRandom random) {
     /** @param detail the message for the local log */
     record Rejection(RejectReason reason, String detail) {}
 
-    /**
-     * The negotiated link parameters, from one side's perspective.
-     *
-     * @param version the peer protocol version
-     */
-    record LinkParameters(int version, FrameMac in, FrameMac out) {}
+    /** The MACs of a link, from one side's perspective. */
+    record LinkParameters(FrameMac in, FrameMac out) {}
 }

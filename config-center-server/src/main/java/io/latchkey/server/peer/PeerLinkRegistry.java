@@ -75,7 +75,7 @@ final class PeerLinkRegistry {
 
     /** A joining server may know only some members, and not the leader. */
     private void introduceMembersTo(PeerLink link) {
-        if (status.isServing() && link.version >= ProtocolVersions.INTRODUCTION_VERSION) {
+        if (status.isServing()) {
             dialers.membersToIntroduce(link.peer)
                     .forEach((id, address) -> link.sendStatus(Buffer.buffer()
                             .appendByte(INTRODUCTION)
@@ -163,9 +163,9 @@ final class PeerLinkRegistry {
             remove(before, "replaced by a new connection");
         }
         long number = ++lastNumber;
-        PeerLink link = new PeerLink(peer, number, terms.version(), socket, terms.out());
+        PeerLink link = new PeerLink(peer, number, socket, terms.out());
         links.set(peer, link);
-        GossipBarrier.Link barrierLink = barrier.linkUp(peer, link.version, () -> sendGossip(link), link::sendReliably);
+        GossipBarrier.Link barrierLink = barrier.linkUp(peer, () -> sendGossip(link), link::sendReliably);
         dialers.linkUp(peer);
         duplicateIds.linkedTo(peer);
         socket.listen(
@@ -199,7 +199,7 @@ final class PeerLinkRegistry {
                 PeerStatus.BYTES_MAX,
                 terms.in());
         log.info("connected to server {} ({})", peer, socket.remote);
-        listener.onLinkUp(peer, number, terms.version());
+        listener.onLinkUp(peer, number);
         link.sendStatus(status.localStatus());
         introduceMembersTo(link);
     }
@@ -254,7 +254,6 @@ final class PeerLinkRegistry {
 
         private final int peer;
         private final long number;
-        private final int version;
         private final FrameSocket socket;
         private final FrameEncoder encoder;
         private final long upSinceNanos = System.nanoTime();
@@ -267,14 +266,10 @@ final class PeerLinkRegistry {
         private final AtomicBoolean woken = new AtomicBoolean();
         private volatile boolean broken;
 
-        /**
-         * @param number the link's number, higher than any previous one
-         * @param version the peer protocol version
-         */
-        PeerLink(int peer, long number, int version, FrameSocket socket, FrameMac seal) {
+        /** @param number the link's number, higher than any previous one */
+        PeerLink(int peer, long number, FrameSocket socket, FrameMac seal) {
             this.peer = peer;
             this.number = number;
-            this.version = version;
             this.socket = socket;
             this.encoder = new FrameEncoder(seal);
         }

@@ -19,7 +19,6 @@ final class PeerSecret {
     private final byte @Nullable [] secret;
     private final byte[] hello;
     private final byte[] welcome;
-    private final int version;
 
     /**
      * @param secret null for none, which disables authentication and frame MACs
@@ -30,7 +29,6 @@ final class PeerSecret {
         this.secret = secret == null ? null : secret.getBytes(StandardCharsets.UTF_8);
         this.hello = HandshakeCodec.encode(hello);
         this.welcome = HandshakeCodec.encode(welcome.withProof(NO_PROOF));
-        this.version = welcome.version();
     }
 
     byte[] acceptorProof() {
@@ -59,11 +57,7 @@ final class PeerSecret {
     }
 
     private FrameMac seal(String label) {
-        if (secret == null) {
-            return FrameMac.none();
-        }
-        byte[] key = derive(secret, label);
-        return version >= ProtocolVersions.BATCH_VERSION ? FrameMac.forBatches(key) : FrameMac.with(key);
+        return secret == null ? FrameMac.none() : FrameMac.with(derive(secret, label));
     }
 
     private byte[] derive(byte[] key, String label) {
@@ -75,7 +69,7 @@ final class PeerSecret {
         return mac.doFinal();
     }
 
-    static Mac hmac(byte[] key) {
+    private static Mac hmac(byte[] key) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));

@@ -1,36 +1,12 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.zab.runtime.PeerTransport;
-
 /**
  * The range of peer protocol versions that a server supports. During a rolling upgrade, each pair of servers uses the
  * newest version that both support.
  */
 record ProtocolVersions(int min, int max) {
-    /**
-     * The versions that this server supports. Version 1 is excluded because it compared server lists, which may differ
-     * during a membership change.
-     * <ul>
-     *   <li>3 forwards one more request type; see {@link PeerTransport#ACQUIRE_VERSION}.
-     *   <li>4 adds journal repair; see {@link PeerTransport#REPAIR_VERSION}.
-     *   <li>5 sends fewer frames to followers without clients; see {@link PeerTransport#IDLE_VERSION}.
-     *   <li>6 lets followers commit sooner; see {@link PeerTransport#IF_DURABLE_VERSION}.
-     *   <li>7 introduces the members to joining servers.
-     *   <li>8 sends gossip on request; see {@link GossipBarrier}.
-     *   <li>9 compares the data of the servers; see {@link PeerTransport#IDENTITY_VERSION}.
-     *   <li>10 authenticates batches instead of frames; see {@link FrameEncoder}.
-     * </ul>
-     */
-    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 10);
-
-    /** The first version that supports member introductions. */
-    static final int INTRODUCTION_VERSION = 7;
-
-    /** The first version that responds to a {@link GossipBarrier}. */
-    static final int GOSSIP_BARRIER_VERSION = 8;
-
-    /** The first version that authenticates batches. */
-    static final int BATCH_VERSION = 10;
+    /** The versions that this server supports. A rolling upgrade requires one that the previous release supports. */
+    static final ProtocolVersions SUPPORTED = new ProtocolVersions(10, 10);
 
     ProtocolVersions {
         if (min < 1 || max < min) {
@@ -46,6 +22,13 @@ record ProtocolVersions(int min, int max) {
 
     boolean contains(int version) {
         return version >= min && version <= max;
+    }
+
+    /** Returns the cause and the remedy for a peer that supports only these versions, of which none is in common. */
+    String describeMismatch() {
+        return "the peer supports " + this + " of the peer protocol, but this server supports " + SUPPORTED
+                + ". A rolling upgrade between these builds is not possible: stop all servers, upgrade them, and start"
+                + " them again";
     }
 
     @Override

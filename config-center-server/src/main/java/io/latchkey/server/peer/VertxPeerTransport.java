@@ -1,5 +1,6 @@
 package io.latchkey.server.peer;
 
+import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,7 @@ public final class VertxPeerTransport implements PeerTransport {
     private final NetServer server;
     private final NetClient client;
     private final RateLimitedLogger quietLog = new RateLimitedLogger(log, System::nanoTime);
+    private final ActiveAlerts alerts = new ActiveAlerts();
     private final PeerHandshake handshake;
     private final PeerDialers dialers;
     private final PeerLinkRegistry links;
@@ -114,7 +117,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
     /** Returns the alerts about the links. Thread-safe. */
     public List<String> alerts() {
-        return duplicateIds.alerts();
+        return Stream.concat(alerts.active().stream(), duplicateIds.alerts().stream()).toList();
     }
 
     private Future<VertxPeerTransport> listen() {
@@ -135,7 +138,7 @@ public final class VertxPeerTransport implements PeerTransport {
             links.listen(listener);
             acceptor = new PeerAcceptor();
             dialers.start(new PeerDialer.DialerContext(
-                    vertx, client, handshake, links, quietLog, duplicateIds, new SecureRandom(), tls));
+                    vertx, client, handshake, links, quietLog, alerts, duplicateIds, new SecureRandom(), tls));
         });
     }
 
@@ -159,7 +162,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
     /**
      * Completes on the calling context once this server has received the gossip that was pending on any serving server
-     * at the time of the call. Servers before protocol version 8 are skipped. Thread-safe.
+     * at the time of the call. Thread-safe.
      *
      * @return a future that fails with a {@link TimeoutException} if a server does not respond for ten seconds
      */
@@ -385,7 +388,7 @@ public final class VertxPeerTransport implements PeerTransport {
                 links.add(
                         first.from(),
                         socket,
-                        new PeerHandshake.LinkParameters(answer.version(), secret.fromDialer(), secret.fromAcceptor()));
+                        new PeerHandshake.LinkParameters(secret.fromDialer(), secret.fromAcceptor()));
             }
 
             /** Rejects without a warning, because both servers dialed and the other connection wins. */
@@ -398,7 +401,11 @@ public final class VertxPeerTransport implements PeerTransport {
             private void refuse(PeerHandshake.Rejection rejection) {
                 leave();
                 socket.sendAndClose(HandshakeCodec.encode(handshake.rejectionError(rejection)));
-                warn(rejection.detail());
+                if (rejection.reason() == RejectReason.VERSION) {
+                    quietLog.error("version", describeRejection(rejection.detail()));
+                } else {
+                    warn(rejection.detail());
+                }
             }
 
             @Override
@@ -421,9 +428,11 @@ public final class VertxPeerTransport implements PeerTransport {
             }
 
             private void warn(String reason) {
-                quietLog.warn(
-                        "stranger",
-                        "rejected a connection to the peer port from " + socket.remoteHost() + ": " + reason);
+                quietLog.warn("stranger", describeRejection(reason));
+            }
+
+            private String describeRejection(String reason) {
+                return "rejected a connection to the peer port from " + socket.remoteHost() + ": " + reason;
             }
         }
     }

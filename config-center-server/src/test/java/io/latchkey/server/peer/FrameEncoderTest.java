@@ -20,7 +20,7 @@ class FrameEncoderTest {
     private static final int FRAME_MAX = 4 * BATCH;
     private static final int STATUS_MAX = 100;
 
-    private final FrameEncoder encoder = new FrameEncoder(FrameMac.forBatches(KEY));
+    private final FrameEncoder encoder = new FrameEncoder(FrameMac.with(KEY));
     private final List<byte[]> delivered = new ArrayList<>();
 
     private final FrameDecoder.Sink sink = new FrameDecoder.Sink() {
@@ -38,7 +38,7 @@ class FrameEncoderTest {
 
     private static FrameDecoder decoder() {
         FrameDecoder decoder = new FrameDecoder(0);
-        decoder.configure(FRAME_MAX, STATUS_MAX, FrameMac.forBatches(KEY));
+        decoder.configure(FRAME_MAX, STATUS_MAX, FrameMac.with(KEY));
         return decoder;
     }
 
@@ -54,18 +54,6 @@ class FrameEncoderTest {
     private void assertRejected(byte[]... stream) {
         assertThatThrownBy(() -> decoder().feed(Unpooled.wrappedBuffer(stream), sink))
                 .isInstanceOf(ProtocolException.class);
-    }
-
-    @Test
-    void released_format_has_an_hmac_per_frame() {
-        FrameEncoder released = new FrameEncoder(FrameMac.with(KEY));
-        ByteBuf out = Unpooled.buffer();
-        released.append(out, bytes("ab"), false);
-        released.append(out, bytes("c"), true);
-        released.finish(out);
-        assertThat(ByteBufUtil.hexDump(out))
-                .isEqualTo("000000126162" + "55b646dd5ba098cdbce4619930c87686" + "8000001163"
-                        + "0e27f0468a38ecd8d977259455da7683");
     }
 
     @Test
@@ -138,7 +126,7 @@ class FrameEncoderTest {
     void limits_apply_to_batches_and_to_their_frames() {
         assertRejected(ByteBufUtil.getBytes(Unpooled.copyInt(BATCH + 17)));
         assertRejected(encode(new byte[FRAME_MAX + 1]));
-        FrameEncoder another = new FrameEncoder(FrameMac.forBatches(KEY));
+        FrameEncoder another = new FrameEncoder(FrameMac.with(KEY));
         ByteBuf status = Unpooled.buffer();
         another.append(status, new byte[STATUS_MAX + 1], true);
         another.finish(status);

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Three servers without a network or periodic gossip. Server 1 waits, and server 2 is the leader. */
 class GossipBarrierTest {
-    private static final int VERSION = ProtocolVersions.GOSSIP_BARRIER_VERSION;
     private static final byte GOSSIP = 1;
 
     private final Map<Integer, Server> servers = Map.of(1, new Server(1), 2, new Server(2), 3, new Server(3));
@@ -40,10 +39,10 @@ class GossipBarrierTest {
             barrier = new GossipBarrier(id, () -> this, peer -> members.contains(peer));
         }
 
-        void connect(Server peer, int version) {
+        void connect(Server peer) {
             Runnable gossip = () -> peer.inbox.add(new Message(id, new byte[] {GOSSIP}));
             links.put(
-                    peer.id, barrier.linkUp(peer.id, version, gossip, bytes -> peer.inbox.add(new Message(id, bytes))));
+                    peer.id, barrier.linkUp(peer.id, gossip, bytes -> peer.inbox.add(new Message(id, bytes))));
         }
 
         void receive() throws ProtocolException {
@@ -78,15 +77,15 @@ class GossipBarrierTest {
         public void onLinkDown(int peer) {}
     }
 
-    private void link(int a, int b, int version) {
-        servers.get(a).connect(servers.get(b), version);
-        servers.get(b).connect(servers.get(a), version);
+    private void link(int a, int b) {
+        servers.get(a).connect(servers.get(b));
+        servers.get(b).connect(servers.get(a));
     }
 
     private void linkAll() {
-        link(1, 2, VERSION);
-        link(2, 3, VERSION);
-        link(1, 3, VERSION);
+        link(1, 2);
+        link(2, 3);
+        link(1, 3);
     }
 
     private CompletableFuture<Void> await() {
@@ -143,12 +142,12 @@ class GossipBarrierTest {
     @Test
     void waits_for_a_link_to_a_server_that_only_the_leader_reaches() throws Exception {
         followers.remove(3); // not yet reported by the engine
-        link(1, 2, VERSION);
-        link(2, 3, VERSION);
+        link(1, 2);
+        link(2, 3);
         CompletableFuture<Void> done = await();
         tick(3);
         assertThat(done).isNotDone();
-        link(1, 3, VERSION);
+        link(1, 3);
         tick(1);
         assertThat(done).isCompleted();
     }
@@ -200,21 +199,9 @@ class GossipBarrierTest {
     void skips_a_server_that_is_not_a_member() throws Exception {
         members.remove(3);
         followers.remove(3);
-        link(1, 2, VERSION);
-        link(2, 3, VERSION);
+        link(1, 2);
+        link(2, 3);
         CompletableFuture<Void> done = await();
-        deliver();
-        assertThat(done).isCompleted();
-    }
-
-    @Test
-    void an_older_leader_receives_no_request_and_the_other_servers_still_respond() throws Exception {
-        link(1, 2, VERSION - 1);
-        link(1, 3, VERSION);
-        CompletableFuture<Void> done = await();
-        servers.get(1).barrier.tick();
-        assertThat(servers.get(2).inbox).isEmpty();
-        assertThat(done).isNotDone();
         deliver();
         assertThat(done).isCompleted();
     }

@@ -120,11 +120,12 @@ class PeerFormatsTest {
 
     @Test
     void authenticated_frames_are_verified_however_the_stream_is_split() throws ProtocolException {
-        FrameMac out = FrameMac.with(nonce(9));
+        FrameEncoder out = new FrameEncoder(FrameMac.with(nonce(9)));
         ByteBuf stream = Unpooled.buffer();
         List<byte[]> frames = List.of(new byte[0], new byte[] {1}, new byte[300]);
         for (byte[] frame : frames) {
-            stream.writeInt(frame.length + out.bytes()).writeBytes(frame).writeBytes(out.sign(frame, false));
+            out.append(stream, frame, false);
+            out.finish(stream);
         }
         for (int part = 1; part <= stream.readableBytes(); part++) {
             FrameDecoder decoder = new FrameDecoder(0);
@@ -173,26 +174,25 @@ class PeerFormatsTest {
         byte[] second = "second".getBytes(StandardCharsets.UTF_8);
         byte[] key = nonce(9);
         FrameMac out = FrameMac.with(key);
-        byte[] one = out.sign(first, false);
-        byte[] two = out.sign(second, false);
+        byte[] one = out.sign(first, first.length);
+        byte[] two = out.sign(second, second.length);
         FrameMac in = FrameMac.with(key);
-        in.verify(first, false, one);
-        in.verify(second, false, two);
+        in.verify(first, one);
+        in.verify(second, two);
 
-        assertRejected(FrameMac.with(key), second, false, two);
+        assertRejected(FrameMac.with(key), second, two);
         FrameMac repeated = FrameMac.with(key);
-        repeated.verify(first, false, one);
-        assertRejected(repeated, first, false, one);
+        repeated.verify(first, one);
+        assertRejected(repeated, first, one);
         byte[] changed = first.clone();
         changed[0] ^= 1;
-        assertRejected(FrameMac.with(key), changed, false, one);
-        assertRejected(FrameMac.with(key), Arrays.copyOf(first, 3), false, one);
-        assertRejected(FrameMac.with(nonce(8)), first, false, one);
-        assertRejected(FrameMac.with(key), first, true, one);
+        assertRejected(FrameMac.with(key), changed, one);
+        assertRejected(FrameMac.with(key), Arrays.copyOf(first, 3), one);
+        assertRejected(FrameMac.with(nonce(8)), first, one);
     }
 
-    private static void assertRejected(FrameMac mac, byte[] frame, boolean isStatus, byte[] tag) {
-        assertThatThrownBy(() -> mac.verify(frame, isStatus, tag)).isInstanceOf(ProtocolException.class);
+    private static void assertRejected(FrameMac mac, byte[] frame, byte[] tag) {
+        assertThatThrownBy(() -> mac.verify(frame, tag)).isInstanceOf(ProtocolException.class);
     }
 
     @Test
@@ -202,10 +202,10 @@ class PeerFormatsTest {
                 new PeerSecret("secret", hello(), new HandshakeMessage.Welcome(2, 1, 2, nonce(4), new byte[0]));
         assertThat(one.acceptorProof()).isNotEqualTo(one.dialerProof()).isNotEqualTo(other.acceptorProof());
         byte[] frame = nonce(0);
-        assertThat(one.fromDialer().sign(frame, false))
-                .isNotEqualTo(one.fromAcceptor().sign(frame, false));
-        assertThat(one.fromDialer().sign(frame, false))
-                .isEqualTo(one.fromDialer().sign(frame, false));
+        assertThat(one.fromDialer().sign(frame, frame.length))
+                .isNotEqualTo(one.fromAcceptor().sign(frame, frame.length));
+        assertThat(one.fromDialer().sign(frame, frame.length))
+                .isEqualTo(one.fromDialer().sign(frame, frame.length));
     }
 
     @Test

@@ -22,7 +22,7 @@ final class RecordingListener implements PeerTransport.Listener {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
     @Override
-    public void onLinkUp(int peer, long link, int version) {
+    public void onLinkUp(int peer, long link) {
         events.add(new Event("up", peer, link, new byte[0]));
     }
 

@@ -96,12 +96,11 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
         one.expectNothing();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {ProtocolVersions.BATCH_VERSION - 1, ProtocolVersions.BATCH_VERSION})
-    void replayed_handshake_or_frame_is_rejected(int version) throws Exception {
+    @Test
+    void replayed_handshake_or_frame_is_rejected() throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, CREDENTIALS, one);
-        HandshakeMessage.Hello hello = helloUpTo(version);
+        HandshakeMessage.Hello hello = hello("blue", true);
         HandshakeMessage.Ready ready;
         byte[] signed;
         try (FakePeer recorded = fakePeer(1)) {
@@ -110,9 +109,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             ready = new HandshakeMessage.Ready(secret.dialerProof());
             recorded.send(ready);
             one.expect("up 2");
-            FrameMac mac = secret.fromDialer();
-            assertThat(mac.isBatched()).isEqualTo(version >= ProtocolVersions.BATCH_VERSION);
-            FrameEncoder encoder = new FrameEncoder(mac);
+            FrameEncoder encoder = new FrameEncoder(secret.fromDialer());
             ByteBuf stream = Unpooled.buffer();
             encoder.append(stream, bytes("a vote"), false);
             encoder.finish(stream);
@@ -137,9 +134,9 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
     void both_sides_detect_a_lowered_version() throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, CREDENTIALS, one);
-        HandshakeMessage.Hello sent = helloUpTo(ProtocolVersions.BATCH_VERSION);
+        HandshakeMessage.Hello sent = helloUpTo(ProtocolVersions.SUPPORTED.max() + 1);
         try (FakePeer relay = fakePeer(1)) {
-            relay.send(helloUpTo(ProtocolVersions.BATCH_VERSION - 1));
+            relay.send(helloUpTo(ProtocolVersions.SUPPORTED.max()));
             HandshakeMessage.Welcome welcome = (HandshakeMessage.Welcome) relay.receive();
             PeerSecret dialer = new PeerSecret("right", sent, welcome);
             assertThat(PeerHandshake.proves(dialer, welcome)).isFalse();

@@ -31,9 +31,7 @@ public final class SubmissionFormat {
     private static final int REAP_CONTAINER = 12;
     private static final int RECONFIGURE = 13;
     private static final int TRANSFER_LEADERSHIP = 14;
-    /** Requires peer protocol version 3 or later. */
     private static final int ACQUIRE = 15;
-    /** Requires peer protocol version 3 or later. */
     private static final int TAKE_PERMITS = 16;
 
     private SubmissionFormat() {}

@@ -86,7 +86,7 @@ final class ProposalSender {
      */
     void announceDurable(Learners learners, long zxid) {
         for (Learner l : learners) {
-            if (l.isUpToDate() && zab.commitsIfDurable(l.id) && learners.isQuorumWith(l)) {
+            if (l.isUpToDate() && learners.isQuorumWith(l)) {
                 announcedDurable = zxid;
                 l.notifiedCommit(zxid);
                 out.send(l.id, new CommitIfDurable(l.followerSession(), zxid));

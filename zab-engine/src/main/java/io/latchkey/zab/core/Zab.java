@@ -22,7 +22,6 @@ public final class Zab {
     private final long committedBeforeStart;
     private final boolean[] linked = new boolean[Member.ID_MAX + 1];
     private final boolean[] everLinked = new boolean[Member.ID_MAX + 1];
-    private final boolean[] commitsIfDurable = new boolean[Member.ID_MAX + 1]; // As reported by onLinkUp.
     /** The servers that reported never having promised an epoch. */
     private final boolean[] promisedNothing = new boolean[Member.ID_MAX + 1];
 
@@ -67,16 +66,11 @@ public final class Zab {
         state.onTick();
     }
 
-    /**
-     * Reports an ordered, bidirectional link to {@code peer}, which need not be a member.
-     *
-     * @param understandsIfDurable whether the peer supports {@link Message.CommitIfDurable}
-     */
-    public void onLinkUp(int peer, boolean understandsIfDurable) {
+    /** Reports an ordered, bidirectional link to {@code peer}, which need not be a member. */
+    public void onLinkUp(int peer) {
         Invariants.that(!linked[peer], "a link comes up once before it goes down");
         linked[peer] = true;
         everLinked[peer] = true;
-        commitsIfDurable[peer] = understandsIfDurable;
         state.onLinkUp(peer);
     }
 
@@ -293,11 +287,6 @@ public final class Zab {
     /** Returns whether the peer's link has closed, as opposed to not having been established since the start. */
     boolean hasDisconnected(int peer) {
         return everLinked[peer] && !linked[peer];
-    }
-
-    /** Returns whether the peer supports {@link Message.CommitIfDurable}. */
-    boolean commitsIfDurable(int peer) {
-        return commitsIfDurable[peer];
     }
 
     private void announceConfig() {

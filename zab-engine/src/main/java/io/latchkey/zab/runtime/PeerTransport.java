@@ -17,26 +17,6 @@ public interface PeerTransport extends TurnRunner, AutoCloseable {
     /** The largest frame that a transport must be able to carry if the transaction size limit can be raised. */
     int RAISED_FRAME_BYTES_MAX = 19 << 20;
 
-    /** The first peer protocol version in which a leader supports forwarded requests for lock queue entries. */
-    int ACQUIRE_VERSION = 3;
-
-    /** The first peer protocol version in which a server can fetch lost journal entries from a peer. */
-    int REPAIR_VERSION = 4;
-
-    /**
-     * The first peer protocol version in which a follower can report that none of its clients is waiting for commits.
-     */
-    int IDLE_VERSION = 5;
-
-    /**
-     * The first peer protocol version in which a leader can report its durable zxid so that the follower can commit
-     * early.
-     */
-    int IF_DURABLE_VERSION = 6;
-
-    /** The first peer protocol version in which a link starts with the identity of each server's data. */
-    int IDENTITY_VERSION = 9;
-
     /** Returns a transport without peers, for a standalone server. */
     static PeerTransport none() {
         return new NoPeers();
@@ -69,8 +49,7 @@ public interface PeerTransport extends TurnRunner, AutoCloseable {
 
     /** Receives link events on behalf of the engine. */
     interface Listener {
-        /** @param version the peer protocol version negotiated for this link */
-        void onLinkUp(int peer, long link, int version);
+        void onLinkUp(int peer, long link);
 
         void onLinkDown(int peer, long link);
 

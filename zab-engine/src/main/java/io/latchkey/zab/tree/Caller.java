@@ -16,7 +16,7 @@ public record Caller(List<Id> ids, boolean trusted) {
     /**
      * The server, when it maintains a session's queue entry. Its request does not show that the client is alive, so it
      * does not renew the session. It applies only to a znode that the session owns, because a queue that is created
-     * again can reuse an entry's name. Earlier leaders treat it as {@link #SERVER}.
+     * again can reuse an entry's name.
      */
     public static final Caller DELEGATE = new Caller(List.of(DELEGATION), true);
 

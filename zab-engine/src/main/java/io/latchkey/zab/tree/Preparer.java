@@ -133,7 +133,7 @@ public final class Preparer {
 
         /**
          * Appends transactions to another. For a multi they are attached to its last operation, because wrapping it
-         * would nest deeper than earlier releases can read.
+         * would nest deeper than the transaction format allows.
          */
         private static Txn extendedBy(Txn txn, List<Txn> more) {
             if (txn instanceof Txn.Extended t) {

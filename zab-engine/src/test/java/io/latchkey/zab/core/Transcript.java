@@ -15,7 +15,7 @@ import java.util.List;
  *     snapshot 1:4  floor 1:2  log 1:3 1:4 1:5
  *     keep 10                                            ZabConfig.historyKeep
  *     epochTxnsMax 100  epochStart 4294967040
- * &gt; link 2 up [old]    &gt; tick [N]         &gt; durable [TICKET]     &gt; snapshot 1:4
+ * &gt; link 2 up          &gt; tick [N]         &gt; durable [TICKET]     &gt; snapshot 1:4
  * &gt; reconfigure [to 1,2,4]   &gt; transfer to 2   &gt; confirm
  * &gt; link 2 down        &gt; propose          &gt; from 2: ACK bond 1 zxid 1:1          &gt; status
  * </pre>
@@ -102,7 +102,7 @@ final class Transcript {
             case "link" -> {
                 int peer = Integer.parseInt(w.next());
                 if (w.next().equals("up")) {
-                    zab.onLinkUp(peer, !w.nextIs("old"));
+                    zab.onLinkUp(peer);
                 } else {
                     zab.onLinkDown(peer);
                 }

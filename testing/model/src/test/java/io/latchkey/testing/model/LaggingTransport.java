@@ -49,8 +49,8 @@ final class LaggingTransport implements PeerTransport {
     public void start(Listener engine) {
         network.start(new Listener() {
             @Override
-            public void onLinkUp(int peer, long link, int version) {
-                receive(() -> engine.onLinkUp(peer, link, version));
+            public void onLinkUp(int peer, long link) {
+                receive(() -> engine.onLinkUp(peer, link));
             }
 
             @Override

@@ -106,7 +106,7 @@ final class Pipeline {
 
     /** Connects a peer that sends two numbered frames. */
     void receiveFrames() {
-        inbox.onLinkUp(PEER, LINK, 1);
+        inbox.onLinkUp(PEER, LINK);
         inbox.onFrame(PEER, LINK, new byte[] {1});
         inbox.onFrame(PEER, LINK, new byte[] {2});
     }

@@ -22,11 +22,6 @@ enum Program {
         this.peerMax = peerMax;
     }
 
-    /** Returns whether it supports COMMITIFDURABLE. */
-    boolean commitsIfDurable() {
-        return this != BEFORE;
-    }
-
     /** Returns the journal and snapshot format that it writes. */
     int writes() {
         return writes;

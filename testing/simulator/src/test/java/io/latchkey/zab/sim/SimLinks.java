@@ -40,8 +40,7 @@ final class SimLinks implements PeerTransport, LinkReader.Handler {
     }
 
     void up(SimNode peer, long link) {
-        boolean current = peer.program().commitsIfDurable();
-        links.onLinkUp(peer.id(), link, current ? PeerTransport.IF_DURABLE_VERSION : PeerTransport.IDLE_VERSION);
+        links.onLinkUp(peer.id(), link);
     }
 
     /** Returns false if the link has already been replaced. */
@@ -127,7 +126,6 @@ final class SimLinks implements PeerTransport, LinkReader.Handler {
 
     @Override
     public void onMessage(int from, Message message) {
-        sim.versions().onReceive(node, message);
         node.receive(from, sim.coverage().epochOf(from, node.id(), message, sender), message);
     }
 

@@ -372,7 +372,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                 return;
             }
             engine().links().up(sim.nodes().get(peer), link);
-            zab().onLinkUp(sim.idOf(peer), sim.nodes().get(peer).program.commitsIfDurable());
+            zab().onLinkUp(sim.idOf(peer));
         });
     }
 

@@ -59,12 +59,6 @@ final class Versions {
         return PeerFrames.withVersion(frame, PeerFrames.CURRENT_VERSION);
     }
 
-    void onReceive(SimNode to, Message m) {
-        if (m instanceof Message.CommitIfDurable && !to.program().commitsIfDurable()) {
-            throw new SimFailure("Versions", to + " received the unsupported message " + m);
-        }
-    }
-
     /** After the fault phase, upgrades every server that is down or incompatible to the target version. */
     void onFaultsEnd() {
         for (SimNode node : sim.nodes()) {

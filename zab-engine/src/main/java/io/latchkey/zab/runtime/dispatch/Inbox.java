@@ -250,9 +250,9 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     @Override
-    public void onLinkUp(int peer, long link, int version) {
+    public void onLinkUp(int peer, long link) {
         put(() -> {
-            frameQueue(peer).up(link, version);
+            frameQueue(peer).up(link);
             hasPeerInput = true;
         });
     }

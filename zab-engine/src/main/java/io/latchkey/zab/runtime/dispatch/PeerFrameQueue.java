@@ -19,7 +19,6 @@ public final class PeerFrameQueue {
     private Queue<byte[]> drained = new ArrayDeque<>(); // The queue passed to the last turn.
     private long bytes;
     private long link = NO_LINK;
-    private int version;
     private boolean up;
     private boolean overflowed;
     private boolean changed;
@@ -30,10 +29,9 @@ public final class PeerFrameQueue {
         this.bytesMax = bytesMax;
     }
 
-    void up(long newLink, int itsVersion) {
+    void up(long newLink) {
         reset();
         link = newLink;
-        version = itsVersion;
         up = true;
         overflowed = false;
     }
@@ -87,7 +85,7 @@ public final class PeerFrameQueue {
     void drainTo(TurnInput input) {
         if (changed || snapshotSent || !frames.isEmpty()) {
             Queue<byte[]> now = frames;
-            input.peerInputs.add(new TurnInput.PeerInput(peer, link, version, up, snapshotSent, now));
+            input.peerInputs.add(new TurnInput.PeerInput(peer, link, up, snapshotSent, now));
             frames = drained;
             frames.clear();
             drained = now;

@@ -22,11 +22,10 @@ public final class TurnInput {
      * The input from one peer.
      *
      * @param link the link that it arrived on, or the most recent one
-     * @param version the link's peer protocol version
      * @param up whether the link is believed to be up
      * @param snapshotSent whether a snapshot was completely sent on the link
      */
-    public record PeerInput(int peer, long link, int version, boolean up, boolean snapshotSent, Queue<byte[]> frames) {}
+    public record PeerInput(int peer, long link, boolean up, boolean snapshotSent, Queue<byte[]> frames) {}
 
     /** The outcome of writing a snapshot. The failure is null on success. */
     public record SnapshotOutcome(long zxid, @Nullable Throwable failure) {}

@@ -292,8 +292,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         }
         if (found) {
             drain();
-            links.onLinkUp(peer, input.link(), input.version());
-            zab.onLinkUp(peer, input.version() >= PeerTransport.IF_DURABLE_VERSION);
+            links.onLinkUp(peer, input.link());
+            zab.onLinkUp(peer);
         }
         if (input.snapshotSent()) {
             links.snapshotSent(peer);

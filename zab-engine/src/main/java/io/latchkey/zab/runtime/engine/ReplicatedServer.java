@@ -357,7 +357,7 @@ public final class ReplicatedServer implements ZabServer {
         return inbox.offer(submission, replyTo, (int) bytes);
     }
 
-    /** Checked before forwarding, because a leader of an earlier release would close the link on a large frame. */
+    /** Checked before forwarding, because a frame above the limit of the leader would close the link. */
     private boolean canForward(long bytes) {
         QuorumConfig members = members();
         TxnSizeLimit limit = new TxnSizeLimit(FORWARDED_BYTES_MAX, environment.raisedTxnBytes());

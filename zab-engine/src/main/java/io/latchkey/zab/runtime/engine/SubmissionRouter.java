@@ -1,9 +1,7 @@
 package io.latchkey.zab.runtime.engine;
 
-import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.codec.Encoder;
 import io.latchkey.zab.codec.TxnFormat;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.dispatch.Inbox;
@@ -12,7 +10,6 @@ import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.PeerLinks;
-import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.util.LinkedHashSet;
@@ -67,27 +64,10 @@ final class SubmissionRouter implements TxnFormat.PendingRequestData {
         if (state.leading()) {
             primary.submit(self, number, submission);
         } else {
-            byte[] frame =
-                    encoder.encode(PeerCodec.FORWARDED_HEADER_BYTES, adaptToLeaderVersion(submission, state.leader()));
+            byte[] frame = encoder.encode(PeerCodec.FORWARDED_HEADER_BYTES, submission);
             links.forward(
                     state.leader(), new PeerFrame.Forwarded(state.epoch(), pendingSubmissions.startId, number, frame));
         }
-    }
-
-    /**
-     * Replaces a lock request that an older leader cannot parse with a request that it rejects. The client then falls
-     * back to plain ZooKeeper requests.
-     */
-    private Submission adaptToLeaderVersion(Submission s, int leader) {
-        boolean locks = s.request() instanceof Request.Acquire || s.request() instanceof Request.TakePermits;
-        return locks && links.version(leader) < PeerTransport.ACQUIRE_VERSION
-                ? new Submission(
-                        s.sessionId(),
-                        s.attachment(),
-                        s.caller(),
-                        s.note(),
-                        new Request.Refused(ErrorCode.UNIMPLEMENTED))
-                : s;
     }
 
     /** Returns whether any local submission is pending. */

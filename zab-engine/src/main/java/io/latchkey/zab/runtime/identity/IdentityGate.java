@@ -2,7 +2,6 @@ package io.latchkey.zab.runtime.identity;
 
 import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.runtime.PeerTransport;
-import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.storage.KnownCommits;
 import io.latchkey.zab.storage.ServerIdentity;
 import java.util.List;
@@ -35,16 +34,14 @@ public final class IdentityGate implements PeerTransport.Listener {
     private static final class Link {
         final int peer;
         final long number;
-        final int version;
         volatile @Nullable IdentityReport report;
         volatile @Nullable String conflict;
         boolean rejectedLeader; // Guarded by the lock.
         boolean hidden; // Confined to the transport's thread.
 
-        Link(int peer, long number, int version) {
+        Link(int peer, long number) {
             this.peer = peer;
             this.number = number;
-            this.version = version;
         }
     }
 
@@ -128,9 +125,7 @@ public final class IdentityGate implements PeerTransport.Listener {
     }
 
     private void sendReport(Link link) {
-        if (link.version >= PeerTransport.IDENTITY_VERSION) {
-            transport.send(link.peer, link.number, List.of(own.encode()));
-        }
+        transport.send(link.peer, link.number, List.of(own.encode()));
     }
 
     private void compare(Link link, IdentityReport report) {
@@ -156,8 +151,8 @@ public final class IdentityGate implements PeerTransport.Listener {
     }
 
     @Override
-    public void onLinkUp(int peer, long number, int version) {
-        Link link = new Link(peer, number, version);
+    public void onLinkUp(int peer, long number) {
+        Link link = new Link(peer, number);
         lock.lock();
         try {
             links.put(peer, link);
@@ -166,7 +161,7 @@ public final class IdentityGate implements PeerTransport.Listener {
             lock.unlock();
         }
         if (links.get(peer) == link) { // A failed write closes the link immediately.
-            listener().onLinkUp(peer, number, version);
+            listener().onLinkUp(peer, number);
         }
     }
 
@@ -191,7 +186,7 @@ public final class IdentityGate implements PeerTransport.Listener {
             if (report != null) {
                 compare(link, report);
             } else if (link.report == null) {
-                compare(link, IdentityReport.ofEarlierRelease(PeerCodec.decode(frame)));
+                throw new FormatException("a link must start with an identity report");
             }
         } catch (FormatException e) {
             log.warn("resetting the link to server {}: malformed frame: {}", peer, e.getMessage());

@@ -1,10 +1,8 @@
 package io.latchkey.zab.runtime.identity;
 
 import io.latchkey.zab.codec.FormatException;
-import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.peers.PeerCodec;
-import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.storage.KnownCommits;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.util.Arrays;
@@ -34,18 +32,6 @@ record IdentityReport(
     private static final long RESTORE_EPOCHS_MIN = RestoreMarker.EPOCHS_AHEAD * 3 / 4;
 
     private static final int FIELDS = 6;
-
-    /** Returns what the first frame of an earlier release reveals. */
-    static IdentityReport ofEarlierRelease(PeerFrame first) {
-        long epoch = 0;
-        // A quarantined disk and a server that waits for a backup report epoch 1 without a history.
-        if (first instanceof PeerFrame.CoreMessage core
-                && core.message() instanceof Message.Notification vote
-                && (vote.acceptedEpoch() > 1 || vote.disk() == 0)) {
-            epoch = vote.acceptedEpoch();
-        }
-        return new IdentityReport(0, 0, false, false, epoch, 0, KnownCommits.NONE);
-    }
 
     /**
      * Returns null for any other kind of frame.

@@ -6,7 +6,7 @@ import java.util.function.ToIntFunction;
 /**
  * The maximum size of a transaction, or of a forwarded request.
  *
- * @param baseBytes the size that servers of all releases accept
+ * @param baseBytes the size that every server accepts
  * @param raisedBytes the larger size that the given members accept, or 0
  */
 public record TxnSizeLimit(int baseBytes, ToIntFunction<QuorumConfig> raisedBytes) {

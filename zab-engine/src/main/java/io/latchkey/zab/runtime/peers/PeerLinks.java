@@ -28,7 +28,6 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
     private static final class Link {
         final int peer;
         final long linkNumber;
-        final int version;
         final LinkWriter writer;
         final LinkReader reader;
         boolean broken;
@@ -37,10 +36,9 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         @Nullable
         SnapshotSender snapshot; // While a snapshot is being sent, all other frames are held back.
 
-        Link(int peer, long linkNumber, int version, LinkWriter writer, LinkReader reader) {
+        Link(int peer, long linkNumber, LinkWriter writer, LinkReader reader) {
             this.peer = peer;
             this.linkNumber = linkNumber;
-            this.version = version;
             this.writer = writer;
             this.reader = reader;
         }
@@ -80,14 +78,8 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         return link == null ? PeerFrameQueue.NO_LINK : link.linkNumber;
     }
 
-    /** Returns the peer protocol version of the link, or 0 if there is no link. */
-    public int version(int peer) {
-        Link link = links[peer];
-        return link == null ? 0 : link.version;
-    }
-
-    public void onLinkUp(int peer, long linkNumber, int version) {
-        set(peer, new Link(peer, linkNumber, version, new LinkWriter(proposals), new LinkReader(peer, handler, this)));
+    public void onLinkUp(int peer, long linkNumber) {
+        set(peer, new Link(peer, linkNumber, new LinkWriter(proposals), new LinkReader(peer, handler, this)));
     }
 
     private void set(int peer, @Nullable Link changed) {
@@ -273,13 +265,10 @@ public final class PeerLinks implements LinkReader.SnapshotHandler {
         }
     }
 
-    /**
-     * Reports to the leader whether this server is idle. A leader that does not support this sends every commit
-     * immediately.
-     */
+    /** Reports to the leader whether this server is idle. */
     public void sendIdle(int leader, boolean idle) {
         Link link = links[leader];
-        if (link != null && link.version >= PeerTransport.IDLE_VERSION) {
+        if (link != null) {
             link.writer.add(PeerCodec.numbers(PeerCodec.IDLE, idle ? 1 : 0));
         }
     }

@@ -262,7 +262,7 @@ public final class ClusterRestore extends StartupExchange {
     }
 
     @Override
-    void connected(int peer, int protocolVersion) {
+    void connected(int peer) {
         received.remove(peer);
     }
 

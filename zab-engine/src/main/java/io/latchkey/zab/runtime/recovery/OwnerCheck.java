@@ -79,7 +79,7 @@ public final class OwnerCheck extends StartupExchange {
     }
 
     @Override
-    void connected(int peer, int version) {}
+    void connected(int peer) {}
 
     @Override
     void disconnected(int peer) {}

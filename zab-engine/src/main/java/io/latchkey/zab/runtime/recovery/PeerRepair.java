@@ -92,8 +92,8 @@ public final class PeerRepair extends StartupExchange {
     }
 
     @Override
-    void connected(int peer, int version) {
-        search.linkUp(peer, version);
+    void connected(int peer) {
+        search.linkUp(peer);
         sendRequest(peer);
     }
 

@@ -2,7 +2,6 @@ package io.latchkey.zab.runtime.recovery;
 
 import io.latchkey.zab.codec.FormatException;
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,15 +28,10 @@ public final class ProposalFetcher {
     }
 
     private static final class Peer {
-        final boolean supportsFetch;
         long next; // Lower zxids have been requested in this round.
         PeerFrame.@Nullable FetchProposalsRequest request;
         boolean done; // In this round.
         boolean serves;
-
-        Peer(boolean supportsFetch) {
-            this.supportsFetch = supportsFetch;
-        }
     }
 
     private final TreeSet<Long> missing;
@@ -56,9 +50,8 @@ public final class ProposalFetcher {
         this.bytesMax = bytesMax;
     }
 
-    /** @param version the peer protocol version of the link */
-    void linkUp(int peer, int version) {
-        peers.put(peer, new Peer(version >= PeerTransport.REPAIR_VERSION));
+    void linkUp(int peer) {
+        peers.put(peer, new Peer());
     }
 
     void linkDown(int peer) {
@@ -68,7 +61,7 @@ public final class ProposalFetcher {
     /** Returns the next request for the peer, or null if there is none or a response is outstanding. */
     PeerFrame.@Nullable FetchProposalsRequest nextRequest(int id) {
         Peer peer = peers.get(id);
-        if (peer == null || !peer.supportsFetch || peer.request != null || peer.done) {
+        if (peer == null || peer.request != null || peer.done) {
             return null;
         }
         Long from = missing.ceiling(peer.next);
@@ -117,10 +110,8 @@ public final class ProposalFetcher {
         if (missing.isEmpty()) {
             return Outcome.FOUND;
         }
-        boolean allAsked = peers.values().stream().allMatch(peer -> peer.done || !peer.supportsFetch);
-        // A server too old to support the request cannot report whether it is serving. Assume that it is, as its own
-        // release does.
-        boolean othersServe = peers.values().stream().anyMatch(peer -> peer.serves || !peer.supportsFetch);
+        boolean allAsked = peers.values().stream().allMatch(peer -> peer.done);
+        boolean othersServe = peers.values().stream().anyMatch(peer -> peer.serves);
         return (allAsked || foundBytes > bytesMax) && othersServe ? Outcome.NEEDLESS : Outcome.OPEN;
     }
 

@@ -33,7 +33,7 @@ public abstract class StartupExchange implements PeerTransport.Listener {
         this.waitsFor = waitsFor;
     }
 
-    abstract void connected(int peer, int version);
+    abstract void connected(int peer);
 
     abstract void disconnected(int peer);
 
@@ -77,10 +77,10 @@ public abstract class StartupExchange implements PeerTransport.Listener {
     }
 
     @Override
-    public void onLinkUp(int peer, long link, int version) {
-        dispatch(next -> next.onLinkUp(peer, link, version), () -> {
+    public void onLinkUp(int peer, long link) {
+        dispatch(next -> next.onLinkUp(peer, link), () -> {
             links.put(peer, link);
-            connected(peer, version);
+            connected(peer);
         });
     }
 

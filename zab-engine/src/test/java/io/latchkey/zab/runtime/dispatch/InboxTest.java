@@ -95,7 +95,7 @@ class InboxTest {
     void disk_backpressure_holds_back_submissions_and_peer_input() {
         inbox.acceptSubmissions();
         inbox.offer(SYNC, replyTo, 1);
-        inbox.onLinkUp(2, 1, 3);
+        inbox.onLinkUp(2, 1);
         AtomicBoolean lags = new AtomicBoolean(true);
         inbox.init(() -> {}, lags::get);
         inbox.durable(7, NO_RUNNER);
@@ -128,11 +128,11 @@ class InboxTest {
 
     @Test
     void frames_of_a_closed_link_are_discarded() {
-        inbox.onLinkUp(2, 1, 3);
+        inbox.onLinkUp(2, 1);
         inbox.onFrame(2, 1, new byte[] {1});
         inbox.onLinkDown(2, 1);
         inbox.onFrame(2, 1, new byte[] {2});
-        inbox.onLinkUp(2, 5, 3);
+        inbox.onLinkUp(2, 5);
         inbox.onFrame(2, 1, new byte[] {3});
         inbox.onFrame(2, 5, new byte[] {4});
         inbox.onLinkDown(2, 1);
@@ -144,8 +144,8 @@ class InboxTest {
 
     @Test
     void flooding_peer_has_its_link_reset_without_affecting_others() {
-        inbox.onLinkUp(2, 1, 3);
-        inbox.onLinkUp(3, 2, 3);
+        inbox.onLinkUp(2, 1);
+        inbox.onLinkUp(3, 2);
         byte[] large = new byte[PeerTransport.FRAME_BYTES_MAX];
         for (int i = 0; i < 20; i++) {
             inbox.onFrame(2, 1, large);
@@ -161,7 +161,7 @@ class InboxTest {
         inbox.onFrame(2, 1, new byte[] {1});
         assertThat(take().peerInputs).as("frames after the gap").isEmpty();
         inbox.onLinkDown(2, 1);
-        inbox.onLinkUp(2, 3, 3);
+        inbox.onLinkUp(2, 3);
         inbox.onFrame(2, 3, new byte[] {1});
         assertThat(take().peerInputs.get(0).frames()).hasSize(1);
     }

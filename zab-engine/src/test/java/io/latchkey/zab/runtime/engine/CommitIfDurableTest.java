@@ -13,10 +13,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An older server closes the link when it receives an unknown message, so the leader must check its version. */
 class CommitIfDurableTest {
-    private static final int WRITES = 100;
-
     private final TestEnsemble ensemble = new TestEnsemble(UnaryOperator.identity());
     private final AtomicInteger notifications = new AtomicInteger();
 
@@ -47,15 +44,5 @@ class CommitIfDurableTest {
             writeAtFollower(); // not sent if the follower's fsync finishes first
             return notifications.get() > 0;
         });
-    }
-
-    @Test
-    void commit_if_durable_is_not_sent_to_older_peers() {
-        ensemble.network.setPeerVersion(PeerTransport.IF_DURABLE_VERSION - 1);
-        start();
-        for (int i = 0; i < WRITES; i++) {
-            writeAtFollower();
-        }
-        assertThat(notifications).hasValue(0);
     }
 }

@@ -28,16 +28,13 @@ import org.junit.jupiter.api.Test;
 class ConflictingHistoryTest {
     private final TestEnsemble ensemble = new TestEnsemble(config -> TestEnsemble.withSnapshots(config, 20));
 
-    private boolean earlierRelease;
-
     @AfterEach
     void close() {
         ensemble.close();
     }
 
     @Test
-    void restarted_server_rejects_a_truncation_by_an_earlier_release() throws IOException {
-        earlierRelease = true;
+    void restarted_server_rejects_a_truncation_of_its_commit() throws IOException {
         long zxid = continueWithoutCommittedWrite();
         assertKeeps(zxid);
     }
@@ -50,12 +47,13 @@ class ConflictingHistoryTest {
     }
 
     @Test
-    void restored_server_of_an_earlier_release_is_not_followed() throws IOException {
-        earlierRelease = true;
+    void restored_server_is_not_followed_by_data_without_a_cluster_id() throws IOException {
         commitWithoutServer3();
+        ensemble.disk(1).identities().store(ServerIdentity.NONE);
+        ensemble.disk(3).identities().store(ServerIdentity.NONE);
         replaceDiskOfServer2(1 + RestoreMarker.EPOCHS_AHEAD);
         ensemble.start(2);
-        startUntilItHearsServer2(3);
+        ensemble.start(3);
         assertThat(awaitConflict(3)).contains("the data of server 2 was restored");
 
         ensemble.start(1);
@@ -125,10 +123,9 @@ class ConflictingHistoryTest {
     }
 
     private long commitWithoutServer3() {
-        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - (earlierRelease ? 1 : 0));
         ensemble.start();
         Waiting.until(
-                () -> earlierRelease || ensemble.disk(3).identities().identity().cluster() != 0);
+                () -> ensemble.disk(3).identities().identity().cluster() != 0);
         ensemble.kill(3);
         long zxid = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/kept", ""))
                 .zxid();
@@ -169,21 +166,6 @@ class ConflictingHistoryTest {
         assertThat(awaitConflict(1)).contains("lacks transaction " + Zxid.toString(zxid));
         ensemble.kill(1);
         assertThat(ensemble.disk(1).recover().log()).extracting(Proposal::zxid).contains(zxid);
-    }
-
-    /**
-     * Unlike a real earlier release, server 2 detects the conflict too. If it does so before it has sent its vote, it
-     * stays silent on that connection.
-     */
-    private void startUntilItHearsServer2(int id) {
-        ReplicatedServer server = ensemble.start(id).server();
-        BooleanSupplier heard = () -> server.dataConflict() != null || server.isServing();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
-        Waiting.until(() -> heard.getAsBoolean() || System.nanoTime() - deadline > 0);
-        if (!heard.getAsBoolean()) {
-            ensemble.kill(id);
-            startUntilItHearsServer2(id);
-        }
     }
 
     private String awaitConflict(int id) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 /** Idle followers, where no client is waiting, receive commits piggybacked on other messages or at the next tick. */
 class IdleReporterTest {
     private static final int WRITES = 200;
-    private static final long TICK_NANOS = 10_000_000;
 
     private volatile boolean ticking = true;
     private final TestEnsemble ensemble = new TestEnsemble(config -> config, this::pausableTicker);
@@ -148,18 +147,5 @@ class IdleReporterTest {
         awaited.clear();
         writeAtFollower();
         assertThat(awaited).containsExactly(ensemble.follower().id());
-    }
-
-    @Test
-    void idle_state_is_not_reported_to_an_older_leader() {
-        ensemble.network.setPeerVersion(PeerTransport.IDLE_VERSION - 1);
-        startAndTap();
-        setAwaited(false);
-        long until = System.nanoTime() + 2L * IdleReporter.QUIET_TICKS * TICK_NANOS;
-        while (System.nanoTime() - until < 0) {
-            ensemble.awaitEqualTrees(write());
-        }
-        assertThat(idleByFollower).isEmpty();
-        assertThat(piggybacked).isEmpty();
     }
 }

@@ -225,18 +225,6 @@ class LostProposalsTest {
     }
 
     @Test
-    void journal_is_quarantined_if_peers_are_too_old_to_support_repair() throws IOException {
-        writeAndStopAll();
-        ensemble.network.setPeerVersion(PeerTransport.REPAIR_VERSION - 1);
-        corrupt(1, "/w-10");
-        for (int id = 1; id <= 3; id++) {
-            ensemble.start(id);
-        }
-        assertAllWritesPresent();
-        assertThat(data(1).resolve("damaged-1")).isDirectory();
-    }
-
-    @Test
     void server_waiting_for_repair_can_be_stopped() throws IOException {
         writeAndStopAll();
         corrupt(1, "/w-10");

@@ -20,7 +20,6 @@ public final class MemoryNetwork {
     private final Set<Pair> cuts = new HashSet<>();
     private final List<Tap> taps = new ArrayList<>();
     private long lastLink;
-    private int version = PeerTransport.IDENTITY_VERSION;
 
     /** Observes every frame that is sent. */
     public interface Tap {
@@ -50,16 +49,6 @@ public final class MemoryNetwork {
     /** Creates a transport for one run of a server. */
     public PeerTransport transport(int id) {
         return new MemoryTransport(this, id);
-    }
-
-    /** Sets the peer protocol version of links that come up from now on. */
-    public void setPeerVersion(int peerVersion) {
-        lock.lock();
-        try {
-            version = peerVersion;
-        } finally {
-            lock.unlock();
-        }
     }
 
     public void tap(Tap tap) {
@@ -216,9 +205,8 @@ public final class MemoryNetwork {
                 if (!cuts.contains(pair) && !links.containsKey(pair)) {
                     long link = ++lastLink;
                     links.put(pair, link);
-                    int linkVersion = version;
-                    notifyListener(pair, low, listener -> listener.onLinkUp(high, link, linkVersion));
-                    notifyListener(pair, high, listener -> listener.onLinkUp(low, link, linkVersion));
+                    notifyListener(pair, low, listener -> listener.onLinkUp(high, link));
+                    notifyListener(pair, high, listener -> listener.onLinkUp(low, link));
                 }
             }
         }

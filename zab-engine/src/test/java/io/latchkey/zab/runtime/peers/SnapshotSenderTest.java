@@ -112,7 +112,7 @@ class SnapshotSenderTest {
         sent.await(9);
         awaitSenderBlocked();
         assertThat(sent.kinds()).hasSize(9);
-        inbox.onLinkUp(PEER, LINK, PeerTransport.ACQUIRE_VERSION);
+        inbox.onLinkUp(PEER, LINK);
         sender.credit(1_000);
         sent.await(11);
         awaitSenderBlocked();

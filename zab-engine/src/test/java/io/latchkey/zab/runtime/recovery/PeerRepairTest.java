@@ -26,7 +26,7 @@ class PeerRepairTest {
     @Test
     void response_that_arrives_before_await_is_not_missed() {
         Proposal copy = new Proposal(LOST, new byte[] {1, 2, 3});
-        peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
+        peerRepair.onLinkUp(PEER, LINK);
         assertThat(peerRepair.waitsFor()).contains("fetching", "1:11");
         peerRepair.onFrame(
                 PEER,
@@ -46,7 +46,7 @@ class PeerRepairTest {
     /** Returns the outcome after one of two missing proposals has arrived. */
     private static ProposalFetcher.Outcome outcomeOf(int bytes, boolean serves) {
         ProposalFetcher fetcher = new ProposalFetcher(List.of(LOST, LOST + 1), 1_000);
-        fetcher.linkUp(PEER, PeerTransport.REPAIR_VERSION);
+        fetcher.linkUp(PEER);
         fetcher.nextRequest(PEER);
         fetcher.onResponse(
                 PEER, new PeerFrame.FetchProposalsResponse(LOST, serves, List.of(new Proposal(LOST, new byte[bytes]))));

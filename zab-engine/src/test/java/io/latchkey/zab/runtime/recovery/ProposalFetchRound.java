@@ -22,7 +22,7 @@ public final class ProposalFetchRound {
      * @param serves whether the peer has a leader
      */
     public void fetchFrom(int peer, List<Proposal> proposals, boolean serves) {
-        fetcher.linkUp(peer, PeerTransport.REPAIR_VERSION);
+        fetcher.linkUp(peer);
         for (PeerFrame.FetchProposalsRequest request = fetcher.nextRequest(peer);
                 request != null;
                 request = fetcher.nextRequest(peer)) {
