@@ -16,6 +16,12 @@ public final class SubmissionFormat {
     /** Maximum nesting depth: a multi and its operations. */
     private static final int LEVELS_MAX = 2;
 
+    /** A caller's metadata is encoded after its ids and like them, with this prefix and the name as the scheme. */
+    private static final String METADATA_PREFIX = "latchkey-";
+
+    /** The only scheme with the prefix that is an identity. */
+    private static final String TOKEN_SCHEME = "latchkey-token";
+
     private static final int SYNC = 0;
     private static final int CREATE = 1;
     private static final int DELETE = 2;
@@ -75,10 +81,21 @@ public final class SubmissionFormat {
 
     private static void writeCaller(BinaryWriter out, Caller caller) {
         out.bool(caller.trusted());
-        out.varint(caller.ids().size());
+        out.varint(caller.ids().size() + caller.metadata().size());
         for (Id id : caller.ids()) {
+            if (isMetadata(id.scheme())) {
+                throw new IllegalArgumentException("the scheme " + id.scheme() + " would be decoded as metadata");
+            }
             out.string(id.scheme());
             out.string(id.id());
+        }
+        for (Caller.Metadata entry : caller.metadata()) {
+            String scheme = METADATA_PREFIX + entry.name();
+            if (!isMetadata(scheme)) {
+                throw new IllegalArgumentException("the metadata " + entry.name() + " would be decoded as an identity");
+            }
+            out.string(scheme);
+            out.string(entry.value());
         }
     }
 
@@ -86,10 +103,20 @@ public final class SubmissionFormat {
         boolean trusted = in.bool();
         int count = in.count();
         List<Id> ids = new ArrayList<>(Math.min(count, 16));
+        List<Caller.Metadata> metadata = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            ids.add(new Id(in.string(), in.string()));
+            String scheme = in.string();
+            if (isMetadata(scheme)) {
+                metadata.add(new Caller.Metadata(scheme.substring(METADATA_PREFIX.length()), in.string()));
+            } else {
+                ids.add(new Id(scheme, in.string()));
+            }
         }
-        return new Caller(List.copyOf(ids), trusted);
+        return new Caller(List.copyOf(ids), trusted, List.copyOf(metadata));
+    }
+
+    private static boolean isMetadata(String scheme) {
+        return scheme.startsWith(METADATA_PREFIX) && !scheme.equals(TOKEN_SCHEME);
     }
 
     private static void write(BinaryWriter out, Request request) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class HiddenDefaultNodes {
     private static final List<String> PATHS = List.of("/config", SystemNodes.RESERVED, "/locks");
 
-    private static final Id MULTIPART_RESULT = new Id("latchkey-unused", "");
+    private static final Caller.Metadata MULTIPART_RESULT = new Caller.Metadata("unused", "");
 
     private HiddenDefaultNodes() {}
 
@@ -31,16 +31,11 @@ public final class HiddenDefaultNodes {
     }
 
     /**
-     * Returns the caller to submit the request as. Creating a hidden node yields a two-part result that older servers
-     * cannot relay to their clients, so each server declares its support through the caller.
+     * Returns the caller to submit the request as. Creating a hidden node yields a two-part result, so the leader allows
+     * it only for a caller that declares that it can relay one.
      */
     public static Caller withMultipartResult(Caller caller, Request request) {
-        if (!concerns(request)) {
-            return caller;
-        }
-        List<Id> ids = new ArrayList<>(caller.ids());
-        ids.add(MULTIPART_RESULT);
-        return new Caller(List.copyOf(ids), caller.trusted());
+        return concerns(request) ? caller.with(MULTIPART_RESULT) : caller;
     }
 
     private static boolean concerns(Request request) {
@@ -54,7 +49,7 @@ public final class HiddenDefaultNodes {
         return PATHS.contains(path)
                 && !SystemNodes.isReserved(path)
                 && isUnused(node)
-                && caller.ids().contains(MULTIPART_RESULT);
+                && caller.metadata().contains(MULTIPART_RESULT);
     }
 
     private static List<ZNode> find(DataTree tree) {

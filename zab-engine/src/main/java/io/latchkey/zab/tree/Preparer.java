@@ -235,7 +235,7 @@ public final class Preparer {
                     && request instanceof Request.OfNode op
                     && !SystemNodes.isReserved(op.path())
                     && rules.stream().anyMatch(rule -> rule.overridesAcl(edit.treeSoFar(), op, context))) {
-                Caller trusted = new Caller(submission.caller().ids(), true);
+                Caller trusted = new Caller(submission.caller().ids(), true, submission.caller().metadata());
                 return new OpPreparer(edit, trusted, submission.sessionId()).prepare(request);
             } else if (txn instanceof Txn.Create create
                     && create.kind().allowsChildren()

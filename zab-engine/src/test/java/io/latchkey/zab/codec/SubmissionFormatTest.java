@@ -8,12 +8,14 @@ import io.latchkey.zab.testing.NewSeeds;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Submission.Note;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -93,6 +95,27 @@ class SubmissionFormatTest {
     void server_submission_round_trips_as_trusted_without_a_note() {
         Submission submission = Submission.ofServer(new Request.Sync());
         assertThat(SubmissionFormat.decode(SubmissionFormat.encode(submission))).isEqualTo(submission);
+    }
+
+    @Test
+    void flags_of_the_engine_have_the_released_encoding() {
+        Request create = new Request.Create("/locks", null, Acl.OPEN, CreateMode.PERSISTENT);
+        Caller caller = HiddenDefaultNodes.withMultipartResult(Caller.DELEGATE, create);
+        Submission submission = new Submission(0, 0, caller, null, new Request.Sync());
+        String released = "010000000000000000000102226c617463686b65792d64656c6567617465001e6c617463686b65792d756e75736564000000";
+
+        assertThat(HexFormat.of().formatHex(SubmissionFormat.encode(submission))).isEqualTo(released);
+        assertThat(SubmissionFormat.decode(HexFormat.of().parseHex(released))).isEqualTo(submission);
+    }
+
+    @Test
+    void metadata_and_identities_cannot_be_encoded_as_each_other() {
+        for (Caller caller : List.of(
+                CALLER.with(new Caller.Metadata("token", "ci")),
+                new Caller(List.of(new Id("latchkey-delegate", "")), true))) {
+            Submission submission = new Submission(0, 0, caller, null, new Request.Sync());
+            assertThatThrownBy(() -> SubmissionFormat.encode(submission)).isInstanceOf(IllegalArgumentException.class);
+        }
     }
 
     @ParameterizedTest

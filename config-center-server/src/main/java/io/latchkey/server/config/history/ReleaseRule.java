@@ -57,7 +57,7 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
     @Override
     public @Nullable ErrorCode validateOp(DataTree before, Txn op, Context context) {
         String path = op instanceof Txn.SetAcl ? null : NamespacePolicyRule.path(op);
-        ConfigKey key = path == null || context.caller().ids().isEmpty() ? null : ConfigKey.fromPath(path);
+        ConfigKey key = path == null || context.caller().metadata().isEmpty() ? null : ConfigKey.fromPath(path);
         int latest = key == null
                 ? ReleaseMetadata.ANY
                 : ReleaseMetadata.of(context.caller()).latest();

@@ -12,6 +12,7 @@ import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
+import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.NamespaceUse;
@@ -62,7 +63,7 @@ public final class NamespacePolicyRule implements WriteRule {
             }
         }
         String namespace = key != null ? key.namespace() : path == null ? null : ConfigKey.namespaceAt(path);
-        boolean server = context.caller().trusted() && context.caller().ids().isEmpty();
+        boolean server = context.caller().equals(Caller.SERVER);
         if (namespace == null
                 || server
                 || !affectsReaders(before, op)

@@ -37,7 +37,7 @@ public final class ClientPortAuthorizer implements WriteRule {
         ids.add(new Id(
                 identity.kind() == Identity.IdentityType.TOKEN ? RequestAttribution.TOKEN : RequestAttribution.USER,
                 identity.name()));
-        return new Caller(List.copyOf(ids), caller.trusted());
+        return new Caller(List.copyOf(ids), caller.trusted(), caller.metadata());
     }
 
     private static boolean isOwn(Id id) {

@@ -5,10 +5,11 @@ import static java.util.Objects.requireNonNullElse;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Id;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The identity on whose behalf a request is submitted, and its channel. It travels to the leader as {@link Caller} IDs
- * that no client can forge.
+ * The identity on whose behalf a request is submitted, and its channel. It travels to the leader in the {@link
+ * Caller}, where no client can forge it.
  *
  * @param principal the authenticated identity
  * @param entryPoint {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin has more detail
@@ -59,8 +60,8 @@ public record RequestAttribution(String principal, String entryPoint, RequestOri
         if (caller.ids().isEmpty()
                 || (caller.trusted()
                         && token.isEmpty()
-                        && RequestMetadata.find(caller, USER) == null
-                        && RequestMetadata.find(caller, IP) == null)) {
+                        && find(caller, USER) == null
+                        && find(caller, IP) == null)) {
             return SERVER;
         }
         RequestMetadata metadata = RequestMetadata.of(caller);
@@ -82,6 +83,16 @@ public record RequestAttribution(String principal, String entryPoint, RequestOri
     }
 
     private static String find(Caller caller, String scheme, String otherwise) {
-        return requireNonNullElse(RequestMetadata.find(caller, scheme), otherwise);
+        return requireNonNullElse(find(caller, scheme), otherwise);
+    }
+
+    /** Returns the caller's first ID with the given scheme, or null. */
+    private static @Nullable String find(Caller caller, String scheme) {
+        for (Id id : caller.ids()) {
+            if (id.scheme().equals(scheme)) {
+                return id.id();
+            }
+        }
+        return null;
     }
 }

@@ -160,7 +160,7 @@ class ReleaseRuleTest {
                         .error())
                 .isEqualTo(ErrorCode.OK);
         assertThat(summaries("app")).first().isEqualTo("2 ROLLBACK a@1-2");
-        Caller untrusted = new Caller(stale.attachTo(Caller.SERVER).ids(), false);
+        Caller untrusted = stale.attachTo(new Caller(List.of(), false));
         assertThat(leader.submit(new Submission(0, 0, untrusted, null, put("b", "c")))
                         .error())
                 .isEqualTo(ErrorCode.OK);

@@ -515,6 +515,9 @@ public final class ReplicatedServer implements ZabServer {
             for (Id id : submission.caller().ids()) {
                 bytes += of(id.scheme()) + of(id.id());
             }
+            for (Caller.Metadata entry : submission.caller().metadata()) {
+                bytes += OVERHEAD_BYTES + of(entry.name()) + of(entry.value());
+            }
             Note note = submission.note();
             return note == null ? bytes : bytes + of(note.author()) + of(note.comment());
         }
