@@ -108,7 +108,7 @@ final class PrivateKeyDecryptor {
             throw unsupported(id);
         }
         List<Der> parameters = function.get(1).parts(2);
-        Der last = parameters.get(parameters.size() - 1);
+        Der last = parameters.getLast();
         String digest = last.tag() == Der.SEQUENCE ? last.parts(1).get(0).objectId() : SHA1;
         int rounds = parameters.get(1).number();
         if (!DIGESTS.containsKey(digest) || rounds < 1 || rounds > ITERATIONS_MAX) {

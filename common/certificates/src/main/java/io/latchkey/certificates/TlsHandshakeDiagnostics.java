@@ -61,7 +61,7 @@ public final class TlsHandshakeDiagnostics {
         if (text.contains(BORINGSSL)) {
             return describeBoringSsl(text.substring(text.indexOf(BORINGSSL) + BORINGSSL.length()));
         }
-        text = text.replaceFirst("^\\([a-z_]+\\) ", ""); // Newer JDKs start with the name of the alert.
+        text = text.replaceFirst("^\\([a-z_]+\\) ", ""); // The JDK starts with the name of the alert.
         if (text.startsWith(ALERT)) {
             return describeAlert(text.substring(ALERT.length()));
         }

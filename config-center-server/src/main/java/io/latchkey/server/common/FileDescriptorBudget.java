@@ -30,8 +30,7 @@ public final class FileDescriptorBudget {
      */
     FileDescriptorBudget(long max, LongSupplier open) {
         this.max = max;
-        this.reserved =
-                Math.min(max / RESERVE_RATIO_MIN, Math.max(RESERVED_MIN, Math.min(RESERVED_MAX, max / KEPT_PARTS)));
+        this.reserved = Math.min(max / RESERVE_RATIO_MIN, Math.clamp(max / KEPT_PARTS, RESERVED_MIN, RESERVED_MAX));
         this.open = open;
     }
 

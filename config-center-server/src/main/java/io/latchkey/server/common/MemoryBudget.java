@@ -108,7 +108,7 @@ public record MemoryBudget(long heapBytes) {
 
     /** Encoded output that the sockets have not accepted yet, on all ports. It is stored off the heap. */
     public long sendBuffers() {
-        return Math.max(8 * MIB, Math.min(256 * MIB, heapBytes / 32));
+        return Math.clamp(heapBytes / 32, 8 * MIB, 256 * MIB);
     }
 
     /** The limit for the sum of {@link #clients}, {@link #httpClients} and {@link #watches}, in bytes. */

@@ -57,7 +57,9 @@ final class FrameEncoder {
             // Sign first: if the buffer cannot grow, the peer then detects the gap and closes the link.
             int length = batch.readableBytes();
             byte[] signature = mac.sign(batch.array(), length);
-            out.writeInt(length + mac.bytes()).writeBytes(batch.array(), 0, length).writeBytes(signature);
+            out.writeInt(length + mac.bytes())
+                    .writeBytes(batch.array(), 0, length)
+                    .writeBytes(signature);
             batch.clear();
         }
     }

@@ -23,20 +23,22 @@ final class HandshakeCodec {
 
     static byte[] encode(HandshakeMessage message) {
         ByteBuffer out = ByteBuffer.allocate(MESSAGE_BYTES_MAX).putInt(MAGIC);
-        if (message instanceof HandshakeMessage.Hello hello) {
-            putVersions(out.put(HELLO), hello.versions());
-            out.putInt(hello.from()).putInt(hello.to());
-            out.put((byte) (hello.secret() ? 1 : 0)).put(hello.nonce());
-            byte[] cluster = hello.cluster().getBytes(StandardCharsets.US_ASCII);
-            out.put((byte) cluster.length).put(cluster);
-        } else if (message instanceof HandshakeMessage.Welcome welcome) {
-            out.put(WELCOME).putShort((short) welcome.version());
-            out.putInt(welcome.from()).putInt(welcome.to()).put(welcome.nonce());
-            putProof(out, welcome.proof());
-        } else if (message instanceof HandshakeMessage.Rejected refused) {
-            putVersions(out.put(REFUSED).put((byte) refused.reason().code), refused.versions());
-        } else if (message instanceof HandshakeMessage.Ready ready) {
-            putProof(out.put(READY), ready.proof());
+        switch (message) {
+            case HandshakeMessage.Hello hello -> {
+                putVersions(out.put(HELLO), hello.versions());
+                out.putInt(hello.from()).putInt(hello.to());
+                out.put((byte) (hello.secret() ? 1 : 0)).put(hello.nonce());
+                byte[] cluster = hello.cluster().getBytes(StandardCharsets.US_ASCII);
+                out.put((byte) cluster.length).put(cluster);
+            }
+            case HandshakeMessage.Welcome welcome -> {
+                out.put(WELCOME).putShort((short) welcome.version());
+                out.putInt(welcome.from()).putInt(welcome.to()).put(welcome.nonce());
+                putProof(out, welcome.proof());
+            }
+            case HandshakeMessage.Rejected refused ->
+                putVersions(out.put(REFUSED).put((byte) refused.reason().code), refused.versions());
+            case HandshakeMessage.Ready ready -> putProof(out.put(READY), ready.proof());
         }
         byte[] bytes = new byte[out.position()];
         out.flip().get(bytes);

@@ -29,7 +29,7 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         if (fields.size() != 1 && !host) {
             throw new IllegalArgumentException("the client address must be [host:]port, but is \"" + clients + "\"");
         }
-        checkPort(port(last(fields)));
+        checkPort(port(fields.getLast()));
     }
 
     private static void checkPort(int port) {
@@ -70,7 +70,7 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
 
     /** Returns the port of the client address, or an empty string. */
     public String clientPort() {
-        return clients.isEmpty() ? "" : last(fields(clients));
+        return clients.isEmpty() ? "" : fields(clients).getLast();
     }
 
     /** Splits at the colons outside the brackets of an IPv6 address, and removes the brackets. */
@@ -78,10 +78,6 @@ public record MemberAddress(PeerAddress peers, int electionPort, String clients)
         return Arrays.stream(text.split(":(?![^\\[]*\\])", -1))
                 .map(field -> PeerAddress.withoutBrackets(field.strip()))
                 .toList();
-    }
-
-    private static String last(List<String> fields) {
-        return fields.get(fields.size() - 1);
     }
 
     private static int port(String text) {

@@ -250,10 +250,7 @@ final class PeerDialer {
             socket.send(HandshakeCodec.encode(new HandshakeMessage.Ready(secret.dialerProof())));
             attempt = null;
             context.links()
-                    .add(
-                            peer,
-                            socket,
-                            new PeerHandshake.LinkParameters(secret.fromAcceptor(), secret.fromDialer()));
+                    .add(peer, socket, new PeerHandshake.LinkParameters(secret.fromAcceptor(), secret.fromDialer()));
         }
 
         @Override

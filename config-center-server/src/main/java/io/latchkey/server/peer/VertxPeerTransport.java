@@ -22,6 +22,7 @@ import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -117,7 +118,8 @@ public final class VertxPeerTransport implements PeerTransport {
 
     /** Returns the alerts about the links. Thread-safe. */
     public List<String> alerts() {
-        return Stream.concat(alerts.active().stream(), duplicateIds.alerts().stream()).toList();
+        return Stream.concat(alerts.active().stream(), duplicateIds.alerts().stream())
+                .toList();
     }
 
     private Future<VertxPeerTransport> listen() {
@@ -305,11 +307,11 @@ public final class VertxPeerTransport implements PeerTransport {
     final class PeerAcceptor {
         static final int PENDING_MAX = 64;
 
-        private final Set<PendingConnection> pending = new LinkedHashSet<>();
+        private final SequencedSet<PendingConnection> pending = new LinkedHashSet<>();
 
         void accept(NetSocket socket) {
             if (pending.size() >= PENDING_MAX) {
-                PendingConnection oldest = pending.iterator().next();
+                PendingConnection oldest = pending.getFirst();
                 oldest.dismiss();
                 quietLog.warn(
                         "crowd",

@@ -191,18 +191,26 @@ public final class LocalTreeView implements Subscriber {
     }
 
     private static boolean addsData(Request request) {
-        if (request instanceof Request.Multi multi) {
-            return multi.ops().stream().anyMatch(LocalTreeView::addsData);
-        } else if (request instanceof Request.OfNode write
-                && write.path().startsWith(ReservedPath.SESSION_BINDING_PREFIX)) {
-            return false; // Part of opening or resuming a session.
-        }
-        return request instanceof Request.Create
-                || request instanceof Request.Acquire
-                || request instanceof Request.TakePermits
-                || request instanceof Request.SetData
-                // A release may have to shorten its minimum hold.
-                || (request instanceof Request.SetAcl && MinHold.requestedBy(request) == null);
+        return switch (request) {
+            // Part of opening or resuming a session.
+            case Request.OfNode write when write.path().startsWith(ReservedPath.SESSION_BINDING_PREFIX) -> false;
+            case Request.Create _, Request.SetData _, Request.Acquire _, Request.TakePermits _ -> true;
+            case Request.Multi multi -> multi.ops().stream().anyMatch(LocalTreeView::addsData);
+            // A release may have to shorten its minimum hold.
+            case Request.SetAcl _ -> MinHold.requestedBy(request) == null;
+            case Request.Delete _,
+                    Request.Check _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> false;
+        };
     }
 
     /**

@@ -45,12 +45,12 @@ final class ReadOnlyMode {
     static ClientRequest admit(ClientRequest request, ZkServer server) {
         if (!isAvailable(server)) {
             return DISCONNECT;
-        } else if (request instanceof ClientRequest.CloseSession) {
-            return CLOSE_RESPONSE;
-        } else if (request instanceof ClientRequest.Ping) {
-            return new ClientRequest.Pong();
         }
-        boolean takesLeader = request instanceof ClientRequest.Ordered || request instanceof ClientRequest.Sync;
-        return takesLeader ? READ_ONLY_REJECTION : request;
+        return switch (request) {
+            case ClientRequest.CloseSession _ -> CLOSE_RESPONSE;
+            case ClientRequest.Ping _ -> new ClientRequest.Pong();
+            case ClientRequest.Ordered _, ClientRequest.Sync _ -> READ_ONLY_REJECTION;
+            case ClientRequest.Local _, ClientRequest.Auth _, ClientRequest.Sasl _, ClientRequest.Reconfig _ -> request;
+        };
     }
 }

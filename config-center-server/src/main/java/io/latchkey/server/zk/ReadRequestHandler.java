@@ -50,44 +50,25 @@ final class ReadRequestHandler {
     }
 
     void perform(ClientRequest.Local request, int xid) {
-        if (request instanceof ClientRequest.GetData r) {
-            getData(xid, r);
-        } else if (request instanceof ClientRequest.Exists r) {
-            exists(xid, r);
-        } else if (request instanceof ClientRequest.GetChildren r) {
-            getChildren(xid, r);
-        } else if (request instanceof ClientRequest.MultiRead r) {
-            multiRead(xid, r);
-        } else if (request instanceof ClientRequest.GetAcl r) {
-            getAcl(xid, r);
-        } else if (request instanceof ClientRequest.CountDescendants r) {
-            countDescendants(xid, r);
-        } else if (request instanceof ClientRequest.GetEphemerals r) {
-            getEphemerals(xid, r);
-        } else if (request instanceof ClientRequest.WhoAmI) {
-            whoAmI(xid);
-        } else if (request instanceof ClientRequest.Pong) {
-            ping();
-        } else if (request instanceof ClientRequest.AddWatch r) {
-            watches().addWatch(xid, r);
-        } else if (request instanceof ClientRequest.CheckWatches r) {
-            watches().checkWatches(xid, r);
-        } else if (request instanceof ClientRequest.RemoveWatches r) {
-            watches().removeWatches(xid, r);
-        } else if (request instanceof ClientRequest.SetWatches r) {
-            watches().setWatches(xid, r);
-        } else if (request instanceof ClientRequest.Rejoin r) {
-            locks().rejoin(xid, r);
-        } else if (request instanceof ClientRequest.Subscribe r) {
-            subscriptions().subscribe(xid, r);
-        } else if (request instanceof ClientRequest.AckDelivery r) {
-            subscriptions().acknowledge(xid, r);
-        } else if (request instanceof ClientRequest.Unsubscribe r) {
-            subscriptions().unsubscribe(xid, r);
-        } else if (request instanceof ClientRequest.RejectedRequest r) {
-            reject(xid, r);
-        } else {
-            throw new IllegalStateException("unexpected request type: " + request.getClass());
+        switch (request) {
+            case ClientRequest.GetData r -> getData(xid, r);
+            case ClientRequest.Exists r -> exists(xid, r);
+            case ClientRequest.GetChildren r -> getChildren(xid, r);
+            case ClientRequest.MultiRead r -> multiRead(xid, r);
+            case ClientRequest.GetAcl r -> getAcl(xid, r);
+            case ClientRequest.CountDescendants r -> countDescendants(xid, r);
+            case ClientRequest.GetEphemerals r -> getEphemerals(xid, r);
+            case ClientRequest.WhoAmI _ -> whoAmI(xid);
+            case ClientRequest.Pong _ -> ping();
+            case ClientRequest.AddWatch r -> watches().addWatch(xid, r);
+            case ClientRequest.CheckWatches r -> watches().checkWatches(xid, r);
+            case ClientRequest.RemoveWatches r -> watches().removeWatches(xid, r);
+            case ClientRequest.SetWatches r -> watches().setWatches(xid, r);
+            case ClientRequest.Rejoin r -> locks().rejoin(xid, r);
+            case ClientRequest.Subscribe r -> subscriptions().subscribe(xid, r);
+            case ClientRequest.AckDelivery r -> subscriptions().acknowledge(xid, r);
+            case ClientRequest.Unsubscribe r -> subscriptions().unsubscribe(xid, r);
+            case ClientRequest.RejectedRequest r -> reject(xid, r);
         }
     }
 

@@ -164,25 +164,32 @@ final class RequestSequencer {
 
     /** Submits the request if it needs the engine. Returns false if it must wait. */
     private boolean trySubmit(QueuedRequest one) {
-        if (one.request() instanceof ClientRequest.LockRequest r && appearsHeld(r)) {
-            one.awaitingRecheck = writeBarriers == 0 && trySubmitSync(one);
-            return one.awaitingRecheck;
-        }
-        if (one.request() instanceof ClientRequest.Ordered r) {
-            boolean taken = writeBarriers == 0 && isSubmitted(one, r);
-            writeBarriers += taken && r.op() == OpCode.RECONFIG ? 1 : 0;
-            return taken;
-        }
-        if (one.request() instanceof ClientRequest.Ping) {
-            boolean taken = loop.view().renew(processor.sessionId(), one);
-            pendingPings += taken ? 1 : 0;
-            return taken;
-        }
-        if (one.request() instanceof ClientRequest.Local && pendingPings > 0) {
-            one.delayedByPing = true;
-            writeBarriers++;
-        }
-        return !(one.request() instanceof ClientRequest.Sync) || trySubmitSync(one);
+        return switch (one.request()) {
+            case ClientRequest.LockRequest r
+            when appearsHeld(r) -> {
+                one.awaitingRecheck = writeBarriers == 0 && trySubmitSync(one);
+                yield one.awaitingRecheck;
+            }
+            case ClientRequest.Ordered r -> {
+                boolean taken = writeBarriers == 0 && isSubmitted(one, r);
+                writeBarriers += taken && r.op() == OpCode.RECONFIG ? 1 : 0;
+                yield taken;
+            }
+            case ClientRequest.Local _ -> {
+                if (pendingPings > 0) {
+                    one.delayedByPing = true;
+                    writeBarriers++;
+                }
+                yield true;
+            }
+            case ClientRequest.Ping _ -> {
+                boolean taken = loop.view().renew(processor.sessionId(), one);
+                pendingPings += taken ? 1 : 0;
+                yield taken;
+            }
+            case ClientRequest.Sync _ -> trySubmitSync(one);
+            case ClientRequest.Auth _, ClientRequest.Sasl _, ClientRequest.Reconfig _ -> true; // Never queued.
+        };
     }
 
     /**
@@ -235,30 +242,41 @@ final class RequestSequencer {
         if (head.awaitingRecheck) {
             return head.synced && tryRecheckLock(head);
         }
-        if (head.request() instanceof ClientRequest.Local r) {
-            writeBarriers -= head.delayedByPing ? 1 : 0;
-            remove(head); // First, because a subscription's initial push calls sendResponses again.
-            processor.perform(r, head.xid);
-            return true;
-        } else if (head.request() instanceof ClientRequest.Ordered r && committed != null) {
-            if (r.op() == OpCode.RECONFIG) {
-                if (!isSettled(committed)) {
-                    loop.waitForMembers(connection);
-                    return false;
+        switch (head.request()) {
+            case ClientRequest.Local r -> {
+                writeBarriers -= head.delayedByPing ? 1 : 0;
+                remove(head); // First, because a subscription's initial push calls sendResponses again.
+                processor.perform(r, head.xid);
+                return true;
+            }
+            case ClientRequest.Ordered r
+            when committed != null -> {
+                if (r.op() == OpCode.RECONFIG) {
+                    if (!isSettled(committed)) {
+                        loop.waitForMembers(connection);
+                        return false;
+                    }
+                    writeBarriers--;
+                    retry();
                 }
-                writeBarriers--;
-                retry();
+                processor.respond(head.xid, r, committed, head.sinceNanos);
             }
-            processor.respond(head.xid, r, committed, head.sinceNanos);
-        } else if (head.request() instanceof ClientRequest.Sync r && head.synced) {
-            processor.respond(head.xid, r, head.sinceNanos);
-        } else if (head.request() instanceof ClientRequest.Ping && head.synced) {
-            // A response would extend the client's leases. The end of the session closes the connection instead.
-            if (head.renewed) {
-                processor.respondToPing();
+            case ClientRequest.Sync r when head.synced -> processor.respond(head.xid, r, head.sinceNanos);
+            case ClientRequest.Ping _
+            when head.synced -> {
+                // A response would extend the client's leases. The end of the session closes the connection instead.
+                if (head.renewed) {
+                    processor.respondToPing();
+                }
             }
-        } else {
-            return false;
+            case ClientRequest.Ordered _,
+                    ClientRequest.Ping _,
+                    ClientRequest.Sync _,
+                    ClientRequest.Reconfig _,
+                    ClientRequest.Auth _,
+                    ClientRequest.Sasl _ -> {
+                return false;
+            }
         }
         remove(head);
         return true;

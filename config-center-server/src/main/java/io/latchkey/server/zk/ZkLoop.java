@@ -125,7 +125,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 server.memory.watches,
                 server.deliveries.anonymous());
         this.memory = new LoopMemory(server.memory, task -> context.runOnContext(ignored -> task.run()));
-        this.sweepMs = Math.min(Math.max(server.config.tickMs() / 4, SWEEP_MS_MIN), SWEEP_MS_MAX);
+        this.sweepMs = Math.clamp(server.config.tickMs() / 4, SWEEP_MS_MIN, SWEEP_MS_MAX);
     }
 
     @Override
@@ -442,16 +442,19 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         feeds().beforeReply(committed);
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
-            Change change = changes.get(i);
-            if (change instanceof Change.SessionAttached c) {
-                ZkConnection old = bySession.get(c.session().id());
-                if (old != null && old.processor.attachment() != c.session().attachment()) {
-                    old.close("the session moved to another connection");
+            switch (changes.get(i)) {
+                case Change.OfNode _, Change.SessionOpened _ -> {}
+                case Change.SessionAttached c -> {
+                    ZkConnection old = bySession.get(c.session().id());
+                    if (old != null && old.processor.attachment() != c.session().attachment()) {
+                        old.close("the session moved to another connection");
+                    }
                 }
-            } else if (change instanceof Change.SessionClosed c) {
-                ZkConnection old = bySession.get(c.id());
-                if (old != null) {
-                    ended.add(old);
+                case Change.SessionClosed c -> {
+                    ZkConnection old = bySession.get(c.id());
+                    if (old != null) {
+                        ended.add(old);
+                    }
                 }
             }
         }

@@ -55,7 +55,7 @@ class ConnectionBurstTest {
                     busy.countDown();
                 }
 
-                Socket last = sockets.get(sockets.size() - 1);
+                Socket last = sockets.getLast();
                 SSLSocket secure = (SSLSocket) tls.createSocket(last, "127.0.0.1", port, true);
                 assertThat(secure.getSession().getPeerCertificates()).containsExactly(certificate.x509());
                 Waiting.until("no connection waits", () -> accepted.queued() == 0);
@@ -82,7 +82,6 @@ class ConnectionBurstTest {
             Waiting.until("the connection is admitted", admitted::isDone);
             assertThat(AcceptQueue.hasCompletedHandshake(admitted.get())).isFalse();
 
-            // JDK 17 closes an unreachable SSLSocket, and a closed channel has no handler to report its handshake.
             try (SSLSocket secure = (SSLSocket) tls.createSocket(socket, "127.0.0.1", port, true)) {
                 secure.startHandshake();
 

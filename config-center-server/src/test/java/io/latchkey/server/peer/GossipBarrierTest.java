@@ -41,8 +41,7 @@ class GossipBarrierTest {
 
         void connect(Server peer) {
             Runnable gossip = () -> peer.inbox.add(new Message(id, new byte[] {GOSSIP}));
-            links.put(
-                    peer.id, barrier.linkUp(peer.id, gossip, bytes -> peer.inbox.add(new Message(id, bytes))));
+            links.put(peer.id, barrier.linkUp(peer.id, gossip, bytes -> peer.inbox.add(new Message(id, bytes))));
         }
 
         void receive() throws ProtocolException {

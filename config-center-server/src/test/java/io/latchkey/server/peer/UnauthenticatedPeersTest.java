@@ -10,8 +10,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer that cannot prove its membership gets no link, so none of its frames reach the engine. */
 class UnauthenticatedPeersTest extends PeerSocketTestBase {

@@ -46,7 +46,8 @@ class VersionMismatchTest extends PeerSocketTestBase {
         }
         try (FakePeer upgraded = fakePeer(1)) {
             upgraded.send(FakePeer.hello(new ProtocolVersions(2, 10), 2, 1, false));
-            assertThat(((HandshakeMessage.Welcome) upgraded.receive()).version()).isEqualTo(10);
+            assertThat(((HandshakeMessage.Welcome) upgraded.receive()).version())
+                    .isEqualTo(10);
             upgraded.send(new HandshakeMessage.Ready(PeerSecret.NO_PROOF));
             listener.expect("up 2");
         }

@@ -154,7 +154,7 @@ class NoPermissionsTest {
         try {
             do {
                 replies.add(client.read());
-            } while (replies.get(replies.size() - 1).xid() != last);
+            } while (replies.getLast().xid() != last);
         } catch (EOFException e) {
             assertThat(replies).as("%s closes the connection", op).isNotEmpty();
         }

@@ -112,7 +112,7 @@ class SlowReaderTest {
         List<RawClient.Reply> replies = new ArrayList<>();
         do {
             replies.add(client.read());
-        } while (replies.get(replies.size() - 1).xid() != xid);
+        } while (replies.getLast().xid() != xid);
         return replies;
     }
 
@@ -183,7 +183,7 @@ class SlowReaderTest {
 
             List<RawClient.Reply> replies = readUpTo(slow, -1);
             expectOrder(replies);
-            RawClient.Reply event = replies.remove(replies.size() - 1);
+            RawClient.Reply event = replies.removeLast();
             assertThat(event.event().getPath()).isEqualTo("/w");
             assertThat(event.zxid()).isEqualTo(changed);
             assertThat(replies).hasSize(last + 1);
@@ -210,7 +210,7 @@ class SlowReaderTest {
             List<RawClient.Reply> replies = readUpTo(slow, -1);
             expectOrder(replies);
             assertThat(value(reply(replies, watching))).isEqualTo("0");
-            assertThat(replies.get(replies.size() - 1).zxid()).isEqualTo(changed);
+            assertThat(replies.getLast().zxid()).isEqualTo(changed);
         }
     }
 

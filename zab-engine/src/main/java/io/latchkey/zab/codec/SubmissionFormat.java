@@ -120,87 +120,96 @@ public final class SubmissionFormat {
     }
 
     private static void write(BinaryWriter out, Request request) {
-        if (request instanceof Request.Create r) {
-            out.u8(CREATE);
-            out.string(r.path());
-            out.nullableBytes(r.data());
-            out.acl(r.acl());
-            out.u8(r.mode().flags());
-        } else if (request instanceof Request.Delete r) {
-            out.u8(DELETE);
-            out.string(r.path());
-            out.signed(r.version());
-        } else if (request instanceof Request.SetData r) {
-            out.u8(SET_DATA);
-            out.string(r.path());
-            out.nullableBytes(r.data());
-            out.signed(r.version());
-        } else if (request instanceof Request.SetAcl r) {
-            out.u8(SET_ACL);
-            out.string(r.path());
-            out.acl(r.acl());
-            out.signed(r.version());
-        } else if (request instanceof Request.Check r) {
-            out.u8(CHECK);
-            out.string(r.path());
-            out.signed(r.version());
-        } else if (request instanceof Request.Multi r) {
-            out.u8(MULTI);
-            out.varint(r.ops().size());
-            r.ops().forEach(op -> write(out, op));
-        } else {
-            writeOther(out, request);
-        }
-    }
-
-    private static void writeOther(BinaryWriter out, Request request) {
-        if (request instanceof Request.Sync) {
-            out.u8(SYNC);
-        } else if (request instanceof Request.Refused r) {
-            out.u8(REFUSED);
-            EnumCodes.write(out, r.why());
-        } else if (request instanceof Request.OpenSession r) {
-            out.u8(OPEN_SESSION);
-            out.fixed64(r.id());
-            out.nullableBytes(r.password());
-            out.signed(r.timeoutMs());
-        } else if (request instanceof Request.AttachSession r) {
-            out.u8(ATTACH_SESSION);
-            out.fixed64(r.id());
-            out.nullableBytes(r.password());
-        } else if (request instanceof Request.CloseSession r) {
-            out.u8(CLOSE_SESSION);
-            out.fixed64(r.id());
-        } else if (request instanceof Request.ExpireSession r) {
-            out.u8(EXPIRE_SESSION);
-            out.fixed64(r.id());
-        } else if (request instanceof Request.ReapContainer r) {
-            out.u8(REAP_CONTAINER);
-            out.string(r.path());
-        } else if (request instanceof Request.Reconfigure r) {
-            out.u8(RECONFIGURE);
-            out.nullableBytes(r.members());
-            out.signed(r.fromZxid());
-        } else if (request instanceof Request.TransferLeadership r) {
-            out.u8(TRANSFER_LEADERSHIP);
-            out.signed(r.successor());
-        } else if (request instanceof Request.Acquire r) {
-            out.u8(ACQUIRE);
-            out.varint(r.entries().size());
-            r.entries().forEach(entry -> writeEntry(out, entry));
-            out.acl(r.acl());
-            out.bool(r.onlyIfFree());
-            out.bool(r.retried());
-        } else if (request instanceof Request.TakePermits r) {
-            out.u8(TAKE_PERMITS);
-            writeEntry(out, r.entry());
-            out.signed(r.count());
-            out.signed(r.initialMax());
-            out.acl(r.acl());
-            out.bool(r.onlyIfFree());
-            out.bool(r.retried());
-        } else {
-            throw new IllegalArgumentException("cannot encode " + request.getClass());
+        switch (request) {
+            case Request.Create r -> {
+                out.u8(CREATE);
+                out.string(r.path());
+                out.nullableBytes(r.data());
+                out.acl(r.acl());
+                out.u8(r.mode().flags());
+            }
+            case Request.Delete r -> {
+                out.u8(DELETE);
+                out.string(r.path());
+                out.signed(r.version());
+            }
+            case Request.SetData r -> {
+                out.u8(SET_DATA);
+                out.string(r.path());
+                out.nullableBytes(r.data());
+                out.signed(r.version());
+            }
+            case Request.SetAcl r -> {
+                out.u8(SET_ACL);
+                out.string(r.path());
+                out.acl(r.acl());
+                out.signed(r.version());
+            }
+            case Request.Check r -> {
+                out.u8(CHECK);
+                out.string(r.path());
+                out.signed(r.version());
+            }
+            case Request.Multi r -> {
+                out.u8(MULTI);
+                out.varint(r.ops().size());
+                r.ops().forEach(op -> write(out, op));
+            }
+            case Request.Sync _ -> out.u8(SYNC);
+            case Request.Refused r -> {
+                out.u8(REFUSED);
+                EnumCodes.write(out, r.why());
+            }
+            case Request.OpenSession r -> {
+                out.u8(OPEN_SESSION);
+                out.fixed64(r.id());
+                out.nullableBytes(r.password());
+                out.signed(r.timeoutMs());
+            }
+            case Request.AttachSession r -> {
+                out.u8(ATTACH_SESSION);
+                out.fixed64(r.id());
+                out.nullableBytes(r.password());
+            }
+            case Request.CloseSession r -> {
+                out.u8(CLOSE_SESSION);
+                out.fixed64(r.id());
+            }
+            case Request.ExpireSession r -> {
+                out.u8(EXPIRE_SESSION);
+                out.fixed64(r.id());
+            }
+            case Request.ReapContainer r -> {
+                out.u8(REAP_CONTAINER);
+                out.string(r.path());
+            }
+            case Request.Reconfigure r -> {
+                out.u8(RECONFIGURE);
+                out.nullableBytes(r.members());
+                out.signed(r.fromZxid());
+            }
+            case Request.TransferLeadership r -> {
+                out.u8(TRANSFER_LEADERSHIP);
+                out.signed(r.successor());
+            }
+            case Request.Acquire r -> {
+                out.u8(ACQUIRE);
+                out.varint(r.entries().size());
+                r.entries().forEach(entry -> writeEntry(out, entry));
+                out.acl(r.acl());
+                out.bool(r.onlyIfFree());
+                out.bool(r.retried());
+            }
+            case Request.TakePermits r -> {
+                out.u8(TAKE_PERMITS);
+                writeEntry(out, r.entry());
+                out.signed(r.count());
+                out.signed(r.initialMax());
+                out.acl(r.acl());
+                out.bool(r.onlyIfFree());
+                out.bool(r.retried());
+            }
+            case Request.StoreMembers _ -> throw new IllegalArgumentException("cannot encode " + request.getClass());
         }
     }
 

@@ -108,81 +108,73 @@ public final class TxnFormat {
     }
 
     private static void write(BinaryWriter out, Txn txn) {
-        if (txn instanceof Txn.Multi t) {
-            out.u8(MULTI);
-            writeAll(out, t.ops());
-        } else if (txn instanceof Txn.Extended t) {
-            out.u8(EXTENDED);
-            write(out, t.main());
-            writeAll(out, t.also());
-        } else if (txn instanceof Txn.Noop) {
-            out.u8(NOOP);
-        } else if (txn instanceof Txn.Failed t) {
-            out.u8(FAILED);
-            EnumCodes.write(out, t.why());
-            out.varint(t.ops().size());
-            t.ops().forEach(code -> EnumCodes.write(out, code));
-        } else {
-            writeOp(out, txn);
-        }
-    }
-
-    private static void writeAll(BinaryWriter out, List<Txn> txns) {
-        out.varint(txns.size());
-        txns.forEach(t -> write(out, t));
-    }
-
-    private static void writeOp(BinaryWriter out, Txn txn) {
-        if (txn instanceof Txn.Create t) {
-            out.u8(CREATE);
-            out.string(t.path());
-            out.nullableBytes(t.data());
-            out.acl(t.acl());
-            out.u8(t.kind().code());
-            out.fixed64(t.ephemeralOwner());
-        } else if (txn instanceof Txn.Delete t) {
-            out.u8(DELETE);
-            out.string(t.path());
-        } else if (txn instanceof Txn.SetData t) {
-            out.u8(SET_DATA);
-            out.string(t.path());
-            out.nullableBytes(t.data());
-            out.signed(t.version());
-        } else if (txn instanceof Txn.SetAcl t) {
-            out.u8(SET_ACL);
-            out.string(t.path());
-            out.acl(t.acl());
-            out.signed(t.version());
-        } else {
-            writeSession(out, txn);
-        }
-    }
-
-    private static void writeSession(BinaryWriter out, Txn txn) {
-        if (txn instanceof Txn.OpenSession t) {
-            out.u8(OPEN_SESSION);
-            out.fixed64(t.id());
-            out.nullableBytes(t.password());
-            out.signed(t.timeoutMs());
-        } else if (txn instanceof Txn.AttachSession t) {
-            out.u8(ATTACH_SESSION);
-            out.fixed64(t.id());
-        } else if (txn instanceof Txn.CloseSession t) {
-            out.u8(t.delayed().isEmpty() ? CLOSE_SESSION : CLOSE_SESSION_DELAYED);
-            out.fixed64(t.id());
-            out.varint(t.ephemerals().size());
-            t.ephemerals().forEach(out::string);
-            out.bool(t.expired());
-            if (!t.delayed().isEmpty()) {
+        switch (txn) {
+            case Txn.Create t -> {
+                out.u8(CREATE);
+                out.string(t.path());
+                out.nullableBytes(t.data());
+                out.acl(t.acl());
+                out.u8(t.kind().code());
+                out.fixed64(t.ephemeralOwner());
+            }
+            case Txn.Delete t -> {
+                out.u8(DELETE);
+                out.string(t.path());
+            }
+            case Txn.SetData t -> {
+                out.u8(SET_DATA);
+                out.string(t.path());
+                out.nullableBytes(t.data());
+                out.signed(t.version());
+            }
+            case Txn.SetAcl t -> {
+                out.u8(SET_ACL);
+                out.string(t.path());
+                out.acl(t.acl());
+                out.signed(t.version());
+            }
+            case Txn.Multi t -> {
+                out.u8(MULTI);
+                writeAll(out, t.ops());
+            }
+            case Txn.Extended t -> {
+                out.u8(EXTENDED);
+                write(out, t.main());
+                writeAll(out, t.also());
+            }
+            case Txn.Noop _ -> out.u8(NOOP);
+            case Txn.Failed t -> {
+                out.u8(FAILED);
+                EnumCodes.write(out, t.why());
+                out.varint(t.ops().size());
+                t.ops().forEach(code -> EnumCodes.write(out, code));
+            }
+            case Txn.OpenSession t -> {
+                out.u8(OPEN_SESSION);
+                out.fixed64(t.id());
+                out.nullableBytes(t.password());
+                out.signed(t.timeoutMs());
+            }
+            case Txn.AttachSession t -> {
+                out.u8(ATTACH_SESSION);
+                out.fixed64(t.id());
+            }
+            case Txn.CloseSession t -> {
+                out.u8(t.delayed().isEmpty() ? CLOSE_SESSION : CLOSE_SESSION_DELAYED);
+                out.fixed64(t.id());
+                out.varint(t.ephemerals().size());
+                t.ephemerals().forEach(out::string);
+                out.bool(t.expired());
+                if (!t.delayed().isEmpty()) {
+                    writeIndexes(out, t.delayed());
+                }
+            }
+            case Txn.CloseCrowdedSession t -> {
+                out.u8(CLOSE_CROWDED_SESSION);
+                out.fixed64(t.id());
+                out.bool(t.expired());
                 writeIndexes(out, t.delayed());
             }
-        } else if (txn instanceof Txn.CloseCrowdedSession t) {
-            out.u8(CLOSE_CROWDED_SESSION);
-            out.fixed64(t.id());
-            out.bool(t.expired());
-            writeIndexes(out, t.delayed());
-        } else {
-            throw new IllegalArgumentException("cannot encode " + txn.getClass());
         }
     }
 
@@ -211,6 +203,11 @@ public final class TxnFormat {
             case FAILED -> new Txn.Failed(EnumCodes.read(in), codes(in));
             default -> throw in.malformed("unknown transaction " + tag);
         };
+    }
+
+    private static void writeAll(BinaryWriter out, List<Txn> txns) {
+        out.varint(txns.size());
+        txns.forEach(t -> write(out, t));
     }
 
     private static void writeIndexes(BinaryWriter out, List<Integer> indexes) {

@@ -25,11 +25,11 @@ final class ConfigHistory {
     }
 
     QuorumConfig latest() {
-        return entries.isEmpty() ? base : entries.get(entries.size() - 1).config;
+        return entries.isEmpty() ? base : entries.getLast().config;
     }
 
     boolean isLatestCommitted(long committed) {
-        return entries.isEmpty() || entries.get(entries.size() - 1).zxid <= committed;
+        return entries.isEmpty() || entries.getLast().zxid <= committed;
     }
 
     /** Returns the last committed configuration and all later ones. Any of them may end up in effect. */

@@ -47,9 +47,7 @@ public final class History {
     }
 
     public long last() {
-        return uncommitted.isEmpty()
-                ? committed()
-                : uncommitted.get(uncommitted.size() - 1).zxid();
+        return uncommitted.isEmpty() ? committed() : uncommitted.getLast().zxid();
     }
 
     public long committed() {
@@ -273,7 +271,7 @@ public final class History {
         }
 
         private @Nullable Part last() {
-            return parts.isEmpty() ? null : parts.get(parts.size() - 1);
+            return parts.isEmpty() ? null : parts.getLast();
         }
 
         void add(Proposal p) {

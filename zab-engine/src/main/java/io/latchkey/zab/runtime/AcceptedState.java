@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record AcceptedState(DataTree committed, List<Proposal> tail) {
     /** Returns the last zxid, or 0 if the server has no data. */
     public long zxid() {
-        return tail.isEmpty() ? committed.zxid() : tail.get(tail.size() - 1).zxid();
+        return tail.isEmpty() ? committed.zxid() : tail.getLast().zxid();
     }
 
     /** Returns the tree that this server would serve as the leader. May block on the journal. */
@@ -47,15 +47,20 @@ public record AcceptedState(DataTree committed, List<Proposal> tail) {
     }
 
     private static Stream<Txn> writes(Txn txn, Predicate<String> paths) {
-        if (txn instanceof Txn.Multi multi) {
-            return multi.ops().stream().flatMap(op -> writes(op, paths));
-        } else if (txn instanceof Txn.Extended extended) {
-            return Stream.concat(Stream.of(extended.main()), extended.also().stream())
-                    .flatMap(op -> writes(op, paths));
-        }
-        boolean selected = (txn instanceof Txn.Create create && paths.test(create.path()))
-                || (txn instanceof Txn.SetData update && paths.test(update.path()))
-                || (txn instanceof Txn.Delete delete && paths.test(delete.path()));
-        return selected ? Stream.of(txn) : Stream.empty();
+        return switch (txn) {
+            case Txn.Multi(List<Txn> ops) -> ops.stream().flatMap(op -> writes(op, paths));
+            case Txn.Extended(Txn main, List<Txn> also) ->
+                Stream.concat(Stream.of(main), also.stream()).flatMap(op -> writes(op, paths));
+            case Txn.Create create -> paths.test(create.path()) ? Stream.of(txn) : Stream.empty();
+            case Txn.SetData update -> paths.test(update.path()) ? Stream.of(txn) : Stream.empty();
+            case Txn.Delete delete -> paths.test(delete.path()) ? Stream.of(txn) : Stream.empty();
+            case Txn.SetAcl _,
+                    Txn.Noop _,
+                    Txn.Failed _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseSession _,
+                    Txn.CloseCrowdedSession _ -> Stream.empty();
+        };
     }
 }

@@ -132,15 +132,14 @@ final class ChronicleJournal implements Journal {
     }
 
     private void note(JournalRecord record) {
-        if (record instanceof JournalRecord.Append append) {
-            last = append.proposal().zxid();
-        } else if (record instanceof JournalRecord.Truncate truncate) {
-            // The core only truncates to proposals that it has, so this one is now the last.
-            last = truncate.keepTo();
-        } else if (record instanceof JournalRecord.Install install) {
-            last = install.zxid();
-        } else if (record instanceof JournalRecord.Epochs stored) {
-            epochs = stored;
+        switch (record) {
+            case JournalRecord.Append append -> last = append.proposal().zxid();
+            case JournalRecord.Truncate truncate -> {
+                // The core only truncates to proposals that it has, so this one is now the last.
+                last = truncate.keepTo();
+            }
+            case JournalRecord.Install install -> last = install.zxid();
+            case JournalRecord.Epochs stored -> epochs = stored;
         }
     }
 

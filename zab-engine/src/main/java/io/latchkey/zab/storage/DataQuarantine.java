@@ -75,7 +75,7 @@ final class DataQuarantine {
                     + KEPT_MAX + " quarantine directories; replace the disk, or move the " + PREFIX
                     + "* directories elsewhere");
         }
-        int number = kept.isEmpty() ? 1 : kept.get(kept.size() - 1) + 1;
+        int number = kept.isEmpty() ? 1 : kept.getLast() + 1;
         writeMarker(number, reason);
         Path moved = finish();
         if (moved == null) {

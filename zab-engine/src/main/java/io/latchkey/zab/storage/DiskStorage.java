@@ -49,7 +49,7 @@ public final class DiskStorage implements Storage {
 
     /** Creates the journal's directory first, because snapshots without one indicate an unmounted disk. */
     private void openDirectories() throws IOException {
-        segments = new SegmentFiles(held.get(held.size() - 1).child(JOURNAL));
+        segments = new SegmentFiles(held.getLast().child(JOURNAL));
         snapshots = SnapshotDir.open(held.get(0).child(SNAPSHOTS));
         identity = new DiskIdentity(config.dataDir(), config.logDir());
     }

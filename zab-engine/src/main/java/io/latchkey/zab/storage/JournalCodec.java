@@ -58,12 +58,15 @@ final class JournalCodec {
     private JournalCodec() {}
 
     static int bytes(JournalRecord record) {
-        if (record instanceof JournalRecord.Append append) {
-            QuorumConfig config = append.proposal().config();
-            int configBytes = config == null ? 0 : 4 + QuorumFormat.encode(config).length;
-            return HEADER_BYTES + configBytes + append.proposal().txnBytes();
-        }
-        return HEADER_BYTES + (record instanceof JournalRecord.Epochs ? EPOCHS_PAYLOAD_BYTES : 0);
+        return HEADER_BYTES
+                + switch (record) {
+                    case JournalRecord.Append(Proposal proposal) -> {
+                        QuorumConfig config = proposal.config();
+                        yield (config == null ? 0 : 4 + QuorumFormat.encode(config).length) + proposal.txnBytes();
+                    }
+                    case JournalRecord.Epochs _ -> EPOCHS_PAYLOAD_BYTES;
+                    case JournalRecord.Truncate _, JournalRecord.Install _ -> 0;
+                };
     }
 
     static byte[] encode(Position position, SegmentHeader head) {
@@ -81,14 +84,11 @@ final class JournalCodec {
 
     /** Fills the buffer, which must have the capacity given by {@link #bytes}. */
     static void encode(Position position, JournalRecord record, ByteBuffer out) {
-        if (record instanceof JournalRecord.Append append) {
-            put(out, position, append.proposal());
-        } else if (record instanceof JournalRecord.Truncate truncate) {
-            start(out, position, TRUNCATE, truncate.keepTo());
-        } else if (record instanceof JournalRecord.Install install) {
-            start(out, position, INSTALL, install.zxid());
-        } else if (record instanceof JournalRecord.Epochs epochs) {
-            put(start(out, position, EPOCHS, 0), epochs);
+        switch (record) {
+            case JournalRecord.Append append -> put(out, position, append.proposal());
+            case JournalRecord.Truncate truncate -> start(out, position, TRUNCATE, truncate.keepTo());
+            case JournalRecord.Install install -> start(out, position, INSTALL, install.zxid());
+            case JournalRecord.Epochs epochs -> put(start(out, position, EPOCHS, 0), epochs);
         }
         seal(out);
     }

@@ -84,7 +84,7 @@ final class JournalRecovery {
     }
 
     private Segment lastSegment() {
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     private void read() throws IOException {

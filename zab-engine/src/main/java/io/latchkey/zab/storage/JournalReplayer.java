@@ -34,7 +34,7 @@ final class JournalReplayer {
     }
 
     long last() {
-        return log.isEmpty() ? floor : log.get(log.size() - 1).zxid();
+        return log.isEmpty() ? floor : log.getLast().zxid();
     }
 
     /** Returns the total size of the retained transactions. */
@@ -45,44 +45,45 @@ final class JournalReplayer {
     /** Returns why the record cannot follow the ones replayed so far, or null if it can. */
     @Nullable
     String rejectionReason(JournalRecord record) {
-        if (record instanceof JournalRecord.Append append) {
-            long zxid = append.proposal().zxid();
-            return Zxid.follows(zxid, last())
-                    ? null
-                    : "proposal " + Zxid.toString(zxid) + " does not follow " + Zxid.toString(last());
-        }
-        if (record instanceof JournalRecord.Truncate truncate) {
-            return truncate.keepTo() <= last()
-                    ? null
-                    : "truncation to " + Zxid.toString(truncate.keepTo()) + ", beyond " + Zxid.toString(last());
-        }
-        if (record instanceof JournalRecord.Epochs next) {
-            return next.currentEpoch() <= next.acceptedEpoch() && next.acceptedEpoch() >= epochs.acceptedEpoch()
-                    ? null
-                    : "epochs " + next.acceptedEpoch() + "/" + next.currentEpoch() + " after " + epochs.acceptedEpoch()
-                            + "/" + epochs.currentEpoch();
-        }
-        return null;
+        return switch (record) {
+            case JournalRecord.Append append -> {
+                long zxid = append.proposal().zxid();
+                yield Zxid.follows(zxid, last())
+                        ? null
+                        : "proposal " + Zxid.toString(zxid) + " does not follow " + Zxid.toString(last());
+            }
+            case JournalRecord.Truncate truncate ->
+                truncate.keepTo() <= last()
+                        ? null
+                        : "truncation to " + Zxid.toString(truncate.keepTo()) + ", beyond " + Zxid.toString(last());
+            case JournalRecord.Epochs next ->
+                next.currentEpoch() <= next.acceptedEpoch() && next.acceptedEpoch() >= epochs.acceptedEpoch()
+                        ? null
+                        : "epochs " + next.acceptedEpoch() + "/" + next.currentEpoch() + " after "
+                                + epochs.acceptedEpoch() + "/" + epochs.currentEpoch();
+            case JournalRecord.Install _ -> null;
+        };
     }
 
     /** Applies a record that {@link #rejectionReason} accepts. */
     void apply(JournalRecord record) {
-        if (record instanceof JournalRecord.Append append) {
-            log.add(append.proposal());
-            txnBytes += append.proposal().txnBytes();
-        } else if (record instanceof JournalRecord.Truncate truncate) {
-            truncateAfter(truncate.keepTo());
-        } else if (record instanceof JournalRecord.Install install) {
-            truncateAfter(Zxid.NONE);
-            floor = install.zxid();
-        } else if (record instanceof JournalRecord.Epochs next) {
-            epochs = next;
+        switch (record) {
+            case JournalRecord.Append append -> {
+                log.add(append.proposal());
+                txnBytes += append.proposal().txnBytes();
+            }
+            case JournalRecord.Truncate truncate -> truncateAfter(truncate.keepTo());
+            case JournalRecord.Install install -> {
+                truncateAfter(Zxid.NONE);
+                floor = install.zxid();
+            }
+            case JournalRecord.Epochs next -> epochs = next;
         }
     }
 
     private void truncateAfter(long keepTo) {
         while (!log.isEmpty() && last() > keepTo) {
-            txnBytes -= log.remove(log.size() - 1).txnBytes();
+            txnBytes -= log.removeLast().txnBytes();
         }
         // The purged segments may have ended in proposals that were truncated later, so the history can start below its
         // base.

@@ -19,6 +19,6 @@ public record JournalReport(
         @Nullable String problem) {
     /** Returns the last zxid of the history. */
     public long last() {
-        return log.isEmpty() ? floor : log.get(log.size() - 1).zxid();
+        return log.isEmpty() ? floor : log.getLast().zxid();
     }
 }

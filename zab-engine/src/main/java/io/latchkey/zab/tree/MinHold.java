@@ -42,7 +42,7 @@ public record MinHold(long sinceMs, long durationMs, String keyHash) {
     }
 
     private static @Nullable String lastId(List<Acl> acl) {
-        Id last = acl.isEmpty() ? null : acl.get(acl.size() - 1).id();
+        Id last = acl.isEmpty() ? null : acl.getLast().id();
         return last != null && last.scheme().equals(MinHoldRequest.SCHEME) ? last.id() : null;
     }
 

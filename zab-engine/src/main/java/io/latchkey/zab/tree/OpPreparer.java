@@ -35,25 +35,29 @@ final class OpPreparer {
         if (caller.isDelegate() && request instanceof Request.OfNode r && !isOwn(r.path())) {
             return failed(ErrorCode.NO_NODE);
         }
-        if (request instanceof Request.SetData r) {
-            return setData(r);
-        } else if (request instanceof Request.Create r) {
-            return create(r);
-        } else if (request instanceof Request.Delete r) {
-            return delete(r);
-        } else if (request instanceof Request.Check r) {
-            return check(r);
-        } else if (request instanceof Request.SetAcl r) {
-            MinHoldRequest minHold = MinHold.requestedBy(r);
-            return minHold == null ? setAcl(r) : setMinHold(r.path(), minHold);
-        } else if (request instanceof Request.Sync) {
-            return new Txn.Noop();
-        } else if (request instanceof Request.ReapContainer r) {
-            return reap(r);
-        } else if (request instanceof Request.Refused r) {
-            return failed(r.why());
-        }
-        return failed(ErrorCode.UNIMPLEMENTED);
+        return switch (request) {
+            case Request.SetData r -> setData(r);
+            case Request.Create r -> create(r);
+            case Request.Delete r -> delete(r);
+            case Request.Check r -> check(r);
+            case Request.SetAcl r -> {
+                MinHoldRequest minHold = MinHold.requestedBy(r);
+                yield minHold == null ? setAcl(r) : setMinHold(r.path(), minHold);
+            }
+            case Request.Sync _ -> new Txn.Noop();
+            case Request.ReapContainer r -> reap(r);
+            case Request.Refused r -> failed(r.why());
+            case Request.Multi _,
+                    Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _ -> failed(ErrorCode.UNIMPLEMENTED);
+        };
     }
 
     private boolean isOwn(String path) {

@@ -158,25 +158,25 @@ public final class Preparer {
                 return Decision.failed(problem);
             }
             Request request = submission.request();
-            if (request instanceof Request.Multi r) {
-                return multi(r);
-            } else if (request instanceof Request.Acquire r) {
-                return acquire(r);
-            } else if (request instanceof Request.TakePermits r) {
-                return takePermits(r);
-            } else if (request instanceof Request.OpenSession r) {
-                return openSession(r);
-            } else if (request instanceof Request.AttachSession r) {
-                return attachSession(r);
-            } else if (request instanceof Request.CloseSession r) {
-                return closeSession(r.id(), false);
-            } else if (request instanceof Request.ExpireSession r) {
-                return closeSession(r.id(), true);
-            } else if (request instanceof Request.Refused r) {
-                return Decision.failed(r.why());
-            } else if (request instanceof Request.StoreMembers r) {
-                return storeMembers(r);
-            }
+            return switch (request) {
+                case Request.Multi r -> multi(r);
+                case Request.Acquire r -> acquire(r);
+                case Request.TakePermits r -> takePermits(r);
+                case Request.OpenSession r -> openSession(r);
+                case Request.AttachSession r -> attachSession(r);
+                case Request.CloseSession r -> closeSession(r.id(), false);
+                case Request.ExpireSession r -> closeSession(r.id(), true);
+                case Request.Refused r -> Decision.failed(r.why());
+                case Request.StoreMembers r -> storeMembers(r);
+                case Request.OfNode _,
+                        Request.Sync _,
+                        Request.Reconfigure _,
+                        Request.TransferLeadership _,
+                        Request.ReapContainer _ -> single(request);
+            };
+        }
+
+        private Decision single(Request request) {
             Decision decision = op(request);
             ErrorCode rejection = decision.txn() instanceof Txn.Failed ? null : checkResult(request);
             return rejection == null ? decision : Decision.failed(rejection);
@@ -235,7 +235,8 @@ public final class Preparer {
                     && request instanceof Request.OfNode op
                     && !SystemNodes.isReserved(op.path())
                     && rules.stream().anyMatch(rule -> rule.overridesAcl(edit.treeSoFar(), op, context))) {
-                Caller trusted = new Caller(submission.caller().ids(), true, submission.caller().metadata());
+                Caller trusted = new Caller(
+                        submission.caller().ids(), true, submission.caller().metadata());
                 return new OpPreparer(edit, trusted, submission.sessionId()).prepare(request);
             } else if (txn instanceof Txn.Create create
                     && create.kind().allowsChildren()

@@ -26,7 +26,7 @@ public final class TimeToLive {
 
     /** Returns the TTL in milliseconds, or 0 if the node has none. */
     public static long of(List<Acl> acl) {
-        Acl last = acl.isEmpty() ? null : acl.get(acl.size() - 1);
+        Acl last = acl.isEmpty() ? null : acl.getLast();
         return last != null && isTimeToLive(last) ? Long.parseLong(last.id().id()) : 0;
     }
 

@@ -102,36 +102,30 @@ final class TreeEdit {
     /** Applies {@code txn}, or throws {@link InconsistentStateException} if it is not applicable. */
     Result apply(Txn txn) {
         cachedTree = null;
-        if (txn instanceof Txn.SetData t) {
-            return setData(t);
-        } else if (txn instanceof Txn.Create t) {
-            return create(t);
-        } else if (txn instanceof Txn.Delete t) {
-            delete(t.path());
-            return new Result.Done();
-        } else if (txn instanceof Txn.SetAcl t) {
-            return setAcl(t);
-        } else if (txn instanceof Txn.Multi t) {
-            return multi(t);
-        } else if (txn instanceof Txn.Extended t) {
-            Result result = apply(t.main());
-            t.also().forEach(this::apply);
-            return result;
-        } else if (txn instanceof Txn.Failed t) {
-            return failed(t);
-        } else if (txn instanceof Txn.OpenSession t) {
-            return openSession(t);
-        } else if (txn instanceof Txn.AttachSession t) {
-            return attachSession(t);
-        } else if (txn instanceof Txn.CloseSession t) {
-            return closeSession(t);
-        } else if (txn instanceof Txn.CloseCrowdedSession t) {
-            List<String> all = ephemerals.sorted(t.id());
-            return closeSession(new Txn.CloseSession(t.id(), all, t.expired(), t.delayed()));
-        } else if (txn instanceof Txn.Noop) {
-            return new Result.Done();
-        }
-        throw new InconsistentStateException("unknown transaction " + txn.getClass());
+        return switch (txn) {
+            case Txn.SetData t -> setData(t);
+            case Txn.Create t -> create(t);
+            case Txn.Delete t -> {
+                delete(t.path());
+                yield new Result.Done();
+            }
+            case Txn.SetAcl t -> setAcl(t);
+            case Txn.Multi t -> multi(t);
+            case Txn.Extended t -> {
+                Result result = apply(t.main());
+                t.also().forEach(this::apply);
+                yield result;
+            }
+            case Txn.Failed t -> failed(t);
+            case Txn.OpenSession t -> openSession(t);
+            case Txn.AttachSession t -> attachSession(t);
+            case Txn.CloseSession t -> closeSession(t);
+            case Txn.CloseCrowdedSession t -> {
+                List<String> all = ephemerals.sorted(t.id());
+                yield closeSession(new Txn.CloseSession(t.id(), all, t.expired(), t.delayed()));
+            }
+            case Txn.Noop _ -> new Result.Done();
+        };
     }
 
     private Result multi(Txn.Multi multi) {

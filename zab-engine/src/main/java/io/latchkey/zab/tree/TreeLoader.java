@@ -312,7 +312,7 @@ public final class TreeLoader {
                 first = last;
                 offset = node.offset();
             }
-            if (chunks.isEmpty() || chunks.get(chunks.size() - 1) != node.chunk()) {
+            if (chunks.isEmpty() || chunks.getLast() != node.chunk()) {
                 chunks.add(node.chunk());
             }
             stored++;

@@ -11,30 +11,20 @@ public final class TxnFormatter {
     private TxnFormatter() {}
 
     public static String of(Txn txn) {
-        if (txn instanceof Txn.Create t) {
-            return "create " + abbreviate(t.path());
-        } else if (txn instanceof Txn.Delete t) {
-            return "delete " + abbreviate(t.path());
-        } else if (txn instanceof Txn.SetData t) {
-            return "setData " + abbreviate(t.path());
-        } else if (txn instanceof Txn.SetAcl t) {
-            return "setACL " + abbreviate(t.path());
-        } else if (txn instanceof Txn.Multi t) {
-            return "multi " + all(t.ops());
-        } else if (txn instanceof Txn.Extended t) {
-            return of(t.main()) + " with " + all(t.also());
-        } else if (txn instanceof Txn.OpenSession t) {
-            return "openSession " + Long.toHexString(t.id());
-        } else if (txn instanceof Txn.AttachSession t) {
-            return "attachSession " + Long.toHexString(t.id());
-        } else if (txn instanceof Txn.CloseSession t) {
-            return closed(t.id(), t.delayed().size());
-        } else if (txn instanceof Txn.CloseCrowdedSession t) {
-            return closed(t.id(), t.delayed().size());
-        } else if (txn instanceof Txn.Failed t) {
-            return "refused: " + t.why();
-        }
-        return "noop";
+        return switch (txn) {
+            case Txn.Create t -> "create " + abbreviate(t.path());
+            case Txn.Delete t -> "delete " + abbreviate(t.path());
+            case Txn.SetData t -> "setData " + abbreviate(t.path());
+            case Txn.SetAcl t -> "setACL " + abbreviate(t.path());
+            case Txn.Multi t -> "multi " + all(t.ops());
+            case Txn.Extended t -> of(t.main()) + " with " + all(t.also());
+            case Txn.OpenSession t -> "openSession " + Long.toHexString(t.id());
+            case Txn.AttachSession t -> "attachSession " + Long.toHexString(t.id());
+            case Txn.CloseSession t -> closed(t.id(), t.delayed().size());
+            case Txn.CloseCrowdedSession t -> closed(t.id(), t.delayed().size());
+            case Txn.Failed t -> "refused: " + t.why();
+            case Txn.Noop _ -> "noop";
+        };
     }
 
     private static String closed(long session, int delayed) {

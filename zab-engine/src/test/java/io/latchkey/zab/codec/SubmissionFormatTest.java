@@ -102,9 +102,11 @@ class SubmissionFormatTest {
         Request create = new Request.Create("/locks", null, Acl.OPEN, CreateMode.PERSISTENT);
         Caller caller = HiddenDefaultNodes.withMultipartResult(Caller.DELEGATE, create);
         Submission submission = new Submission(0, 0, caller, null, new Request.Sync());
-        String released = "010000000000000000000102226c617463686b65792d64656c6567617465001e6c617463686b65792d756e75736564000000";
+        String released =
+                "010000000000000000000102226c617463686b65792d64656c6567617465001e6c617463686b65792d756e75736564000000";
 
-        assertThat(HexFormat.of().formatHex(SubmissionFormat.encode(submission))).isEqualTo(released);
+        assertThat(HexFormat.of().formatHex(SubmissionFormat.encode(submission)))
+                .isEqualTo(released);
         assertThat(SubmissionFormat.decode(HexFormat.of().parseHex(released))).isEqualTo(submission);
     }
 

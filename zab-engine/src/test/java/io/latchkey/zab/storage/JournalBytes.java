@@ -142,14 +142,11 @@ public final class JournalBytes {
     }
 
     private void track(JournalRecord record) {
-        if (record instanceof JournalRecord.Append append) {
-            last = append.proposal().zxid();
-        } else if (record instanceof JournalRecord.Truncate truncate) {
-            last = truncate.keepTo();
-        } else if (record instanceof JournalRecord.Install install) {
-            last = install.zxid();
-        } else if (record instanceof JournalRecord.Epochs stored) {
-            epochs = stored;
+        switch (record) {
+            case JournalRecord.Append append -> last = append.proposal().zxid();
+            case JournalRecord.Truncate truncate -> last = truncate.keepTo();
+            case JournalRecord.Install install -> last = install.zxid();
+            case JournalRecord.Epochs stored -> epochs = stored;
         }
     }
 
@@ -174,7 +171,7 @@ public final class JournalBytes {
         int written = written(random);
         loseFrom(written, random);
         if (bug == PlantedBug.NAMES_NOT_SYNCED && segments.size() > 1 && random.below(2) == 0) {
-            segments.remove(segments.size() - 1);
+            segments.removeLast();
         }
         segments.forEach(segment -> segment.tear(sectorBytes, random));
         int survivors = 0;
@@ -229,7 +226,7 @@ public final class JournalBytes {
         }
         SegmentBytes next = null;
         while (started.contains(lastSegment()) && lastSegment().records() == 1) {
-            next = segments.remove(segments.size() - 1);
+            next = segments.removeLast();
         }
         if (next == null) {
             return;
@@ -272,7 +269,7 @@ public final class JournalBytes {
     }
 
     private SegmentBytes lastSegment() {
-        return segments.get(segments.size() - 1);
+        return segments.getLast();
     }
 
     // Recovery.

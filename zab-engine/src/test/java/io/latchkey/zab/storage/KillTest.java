@@ -71,7 +71,7 @@ class KillTest {
             DurableState state = storage.recover();
             long next = state.log().isEmpty()
                     ? 1
-                    : Zxid.counter(state.log().get(state.log().size() - 1).zxid()) + 1;
+                    : Zxid.counter(state.log().getLast().zxid()) + 1;
             Random random = new Random(next);
             while (true) {
                 int batch = 1 + random.nextInt(20);

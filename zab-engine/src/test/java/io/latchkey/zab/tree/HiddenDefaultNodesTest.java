@@ -37,7 +37,9 @@ class HiddenDefaultNodesTest {
     @Test
     void client_can_create_a_hidden_default_znode_once() {
         Request create = new Request.Create("/locks", Leader.bytes("mine"), Acl.OPEN, CreateMode.CONTAINER);
-        assertThat(leader.submit(create)).as("without the declaration").isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
+        assertThat(leader.submit(create))
+                .as("without the declaration")
+                .isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
         leader.as(HiddenDefaultNodes.withMultipartResult(CLIENT, create));
         assertThat(leader.submit(create)).isInstanceOf(Result.Multi.class);
         ZNode created = leader.tree().node("/locks");

@@ -110,20 +110,19 @@ public final class Leader {
     }
 
     private static String describe(Change change) {
-        if (change instanceof Change.Created c) {
-            return "Created " + c.path() + " " + c.node().stat();
-        } else if (change instanceof Change.Deleted c) {
-            return "Deleted " + c.path() + " " + c.was().stat();
-        } else if (change instanceof Change.DataChanged c) {
-            return "DataChanged " + c.path() + " " + c.node().stat();
-        } else if (change instanceof Change.AclChanged c) {
-            return "AclChanged " + c.path() + " " + c.node().acl();
-        } else if (change instanceof Change.SessionOpened c) {
-            return "SessionOpened " + c.session().id() + " " + c.session().attachment();
-        } else if (change instanceof Change.SessionAttached c) {
-            return "SessionAttached " + c.session().id() + " " + c.session().attachment();
-        }
-        return change.toString();
+        return switch (change) {
+            case Change.Created c -> "Created " + c.path() + " " + c.node().stat();
+            case Change.Deleted c -> "Deleted " + c.path() + " " + c.was().stat();
+            case Change.DataChanged c ->
+                "DataChanged " + c.path() + " " + c.node().stat();
+            case Change.AclChanged c ->
+                "AclChanged " + c.path() + " " + c.node().acl();
+            case Change.SessionOpened c ->
+                "SessionOpened " + c.session().id() + " " + c.session().attachment();
+            case Change.SessionAttached c ->
+                "SessionAttached " + c.session().id() + " " + c.session().attachment();
+            case Change.SessionClosed _ -> change.toString();
+        };
     }
 
     public Result create(String path) {

@@ -65,7 +65,7 @@ final class ReferenceTree {
         List<ErrorCode> codes = new ArrayList<>();
         for (Request op : ops) {
             codes.add(op(zxid, time, session, op));
-            if (codes.get(codes.size() - 1) != ErrorCode.OK) {
+            if (codes.getLast() != ErrorCode.OK) {
                 nodes.clear();
                 nodes.putAll(saved);
                 for (int i = codes.size(); i < ops.size(); i++) {
@@ -78,38 +78,55 @@ final class ReferenceTree {
     }
 
     ErrorCode op(long zxid, long time, long session, Request op) {
-        if (op instanceof Request.Create r) {
-            return create(zxid, time, session, r);
-        } else if (op instanceof Request.Delete r) {
-            Node node = nodes.get(r.path());
-            if (node == null) {
-                return ErrorCode.NO_NODE;
-            } else if (r.version() != -1 && r.version() != node.version) {
-                return ErrorCode.BAD_VERSION;
-            } else if (children(r.path()) > 0) {
-                return ErrorCode.NOT_EMPTY;
+        return switch (op) {
+            case Request.Create r -> create(zxid, time, session, r);
+            case Request.Delete r -> {
+                Node node = nodes.get(r.path());
+                if (node == null) {
+                    yield ErrorCode.NO_NODE;
+                } else if (r.version() != -1 && r.version() != node.version) {
+                    yield ErrorCode.BAD_VERSION;
+                } else if (children(r.path()) > 0) {
+                    yield ErrorCode.NOT_EMPTY;
+                }
+                delete(zxid, r.path());
+                yield ErrorCode.OK;
             }
-            delete(zxid, r.path());
-            return ErrorCode.OK;
-        } else if (op instanceof Request.SetData r) {
-            Node node = nodes.get(r.path());
-            if (node == null) {
-                return ErrorCode.NO_NODE;
-            } else if (r.version() != -1 && r.version() != node.version) {
-                return ErrorCode.BAD_VERSION;
+            case Request.SetData r -> {
+                Node node = nodes.get(r.path());
+                if (node == null) {
+                    yield ErrorCode.NO_NODE;
+                } else if (r.version() != -1 && r.version() != node.version) {
+                    yield ErrorCode.BAD_VERSION;
+                }
+                node.data = r.data();
+                node.version++;
+                node.mzxid = zxid;
+                node.mtime = time;
+                yield ErrorCode.OK;
             }
-            node.data = r.data();
-            node.version++;
-            node.mzxid = zxid;
-            node.mtime = time;
-            return ErrorCode.OK;
-        }
-        Request.Check r = (Request.Check) op;
-        Node node = nodes.get(r.path());
-        if (node == null) {
-            return ErrorCode.NO_NODE;
-        }
-        return r.version() == -1 || r.version() == node.version ? ErrorCode.OK : ErrorCode.BAD_VERSION;
+            case Request.Check r -> {
+                Node node = nodes.get(r.path());
+                if (node == null) {
+                    yield ErrorCode.NO_NODE;
+                }
+                yield r.version() == -1 || r.version() == node.version ? ErrorCode.OK : ErrorCode.BAD_VERSION;
+            }
+            case Request.SetAcl _,
+                    Request.Multi _,
+                    Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> throw new AssertionError("not modelled: " + op);
+        };
     }
 
     private ErrorCode create(long zxid, long time, long session, Request.Create r) {

@@ -25,14 +25,20 @@ class WriteRuleTest {
     }
 
     private static String path(Txn op) {
-        if (op instanceof Txn.Create t) {
-            return t.path();
-        } else if (op instanceof Txn.SetData t) {
-            return t.path();
-        } else if (op instanceof Txn.SetAcl t) {
-            return t.path();
-        }
-        return ((Txn.Delete) op).path();
+        return switch (op) {
+            case Txn.Create t -> t.path();
+            case Txn.SetData t -> t.path();
+            case Txn.SetAcl t -> t.path();
+            case Txn.Delete t -> t.path();
+            case Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> throw new AssertionError("not an operation on a znode: " + op);
+        };
     }
 
     private static byte[] data(Txn op) {

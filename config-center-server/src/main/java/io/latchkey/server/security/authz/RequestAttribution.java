@@ -58,10 +58,7 @@ public record RequestAttribution(String principal, String entryPoint, RequestOri
         String principal = find(caller, USER, token.isEmpty() ? "nobody" : "token " + token);
         // Without users, the HTTP API acts as the server and attaches only metadata.
         if (caller.ids().isEmpty()
-                || (caller.trusted()
-                        && token.isEmpty()
-                        && find(caller, USER) == null
-                        && find(caller, IP) == null)) {
+                || (caller.trusted() && token.isEmpty() && find(caller, USER) == null && find(caller, IP) == null)) {
             return SERVER;
         }
         RequestMetadata metadata = RequestMetadata.of(caller);

@@ -12,19 +12,32 @@ public final class DeniedWrite {
 
     /** Returns null if the request was not denied, or if only a version check was, which is a read. */
     public static @Nullable Resource target(Request request, Result result) {
-        if (result.error() != ErrorCode.NO_AUTH || request instanceof Request.Check) {
+        if (result.error() != ErrorCode.NO_AUTH) {
             return null;
-        } else if (request instanceof Request.Multi multi && !multi.ops().isEmpty()) {
-            return target(multi.ops().get(failedIndex(result)), new Result.Failed(ErrorCode.NO_AUTH));
-        } else if (request instanceof Request.OfNode write) {
-            return Resource.path(write.path());
-        } else if (request instanceof Request.Acquire acquire
-                && !acquire.entries().isEmpty()) {
-            return Resource.path(acquire.entries().get(0).queue());
-        } else if (request instanceof Request.TakePermits permits) {
-            return Resource.path(permits.entry().queue());
         }
-        return Resource.ENSEMBLE;
+        return switch (request) {
+            case Request.Check _ -> null;
+            case Request.Multi multi
+            when !multi.ops().isEmpty() ->
+                target(multi.ops().get(failedIndex(result)), new Result.Failed(ErrorCode.NO_AUTH));
+            case Request.OfNode write -> Resource.path(write.path());
+            case Request.Acquire acquire
+            when !acquire.entries().isEmpty() ->
+                Resource.path(acquire.entries().get(0).queue());
+            case Request.TakePermits permits -> Resource.path(permits.entry().queue());
+            case Request.Multi _,
+                    Request.Acquire _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> Resource.ENSEMBLE;
+        };
     }
 
     private static int failedIndex(Result result) {

@@ -128,16 +128,19 @@ public final class LockEntries {
         }
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
-            if (changes.get(i) instanceof Change.Deleted deleted) {
-                String queue = ZPath.parent(deleted.path());
-                LocalQueue local = queues.get(queue);
-                if (local != null) {
-                    onDeleted(local, deleted.path(), committed);
-                    advance(local, queue, committed);
+            switch (changes.get(i)) {
+                case Change.Deleted deleted -> {
+                    String queue = ZPath.parent(deleted.path());
+                    LocalQueue local = queues.get(queue);
+                    if (local != null) {
+                        onDeleted(local, deleted.path(), committed);
+                        advance(local, queue, committed);
+                    }
                 }
-            } else if (changes.get(i) instanceof Change.Created created
-                    && KazooConflictDetector.isKazooEntry(created.path())) {
-                onKazoo(queues.get(ZPath.parent(created.path())), committed.zxid());
+                case Change.Created created
+                when KazooConflictDetector.isKazooEntry(created.path()) ->
+                    onKazoo(queues.get(ZPath.parent(created.path())), committed.zxid());
+                case Change.OfNode _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> {}
             }
         }
     }

@@ -195,34 +195,39 @@ public final class WatchTable {
         }
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
-            Change change = changes.get(i);
-            if (change instanceof Change.DataChanged c && !isCampaignRewrite(c, before)) {
-                notifyWatchers(
-                        node(c.path(), EventType.DATA),
-                        EventType.DATA,
-                        c.path(),
-                        committed.zxid(),
-                        c.node().acl());
-            } else if (change instanceof Change.Created c) {
-                notifyWatchers(
-                        node(c.path(), EventType.CREATED),
-                        EventType.CREATED,
-                        c.path(),
-                        committed.zxid(),
-                        c.node().acl());
-                fireChildren(c.path(), committed, before);
-            } else if (change instanceof Change.Deleted c && !HiddenDefaultNodes.isUnused(c.was())) {
-                // A hidden default znode is deleted only to be replaced, so it sends no event.
-                // A client that watches both the znode and its children receives one event.
-                Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
-                children.trigger(c.path(), found, watcher -> watcher.canSeeEvent(EventType.DELETED, c.path()));
-                notifyWatchers(
-                        found,
-                        EventType.DELETED,
-                        c.path(),
-                        committed.zxid(),
-                        c.was().acl());
-                fireChildren(c.path(), committed, before);
+            switch (changes.get(i)) {
+                case Change.DataChanged c
+                when !isCampaignRewrite(c, before) ->
+                    notifyWatchers(
+                            node(c.path(), EventType.DATA),
+                            EventType.DATA,
+                            c.path(),
+                            committed.zxid(),
+                            c.node().acl());
+                case Change.Created c -> {
+                    notifyWatchers(
+                            node(c.path(), EventType.CREATED),
+                            EventType.CREATED,
+                            c.path(),
+                            committed.zxid(),
+                            c.node().acl());
+                    fireChildren(c.path(), committed, before);
+                }
+                case Change.Deleted c
+                when !HiddenDefaultNodes.isUnused(c.was()) -> {
+                    // A hidden default znode is deleted only to be replaced, so it sends no event.
+                    // A client that watches both the znode and its children receives one event.
+                    Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
+                    children.trigger(c.path(), found, watcher -> watcher.canSeeEvent(EventType.DELETED, c.path()));
+                    notifyWatchers(
+                            found,
+                            EventType.DELETED,
+                            c.path(),
+                            committed.zxid(),
+                            c.was().acl());
+                    fireChildren(c.path(), committed, before);
+                }
+                case Change.OfNode _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> {}
             }
         }
         publish();

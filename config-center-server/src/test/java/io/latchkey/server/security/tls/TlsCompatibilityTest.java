@@ -190,7 +190,7 @@ class TlsCompatibilityTest {
         return socket;
     }
 
-    /** Disables the groups and signature algorithms whose names match. Java 17 cannot list them for one socket. */
+    /** Disables the groups and signature algorithms whose names match. */
     private record Without(String pattern) implements AlgorithmConstraints {
         @Override
         public boolean permits(Set<CryptoPrimitive> uses, String algorithm, AlgorithmParameters parameters) {

@@ -31,7 +31,7 @@ class TlsErrorFormatterTest {
         assertThat(text(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
                 .endsWith("(Received fatal alert: certificate_unknown); trust me");
         assertThat(text(new SSLHandshakeException("(bad_certificate) Received fatal alert: bad_certificate")))
-                .as("the format of newer JDKs")
+                .as("the format of the JDK")
                 .startsWith("the peer does not trust");
         assertThat(text(new SSLHandshakeException("error:10000071:SSL routines:OPENSSL_internal:BAD_PACKET_LENGTH")))
                 .as("BoringSSL's error when curl rejects the certificate")

@@ -120,8 +120,7 @@ class LockEntriesTest {
         Request.NewEntry newEntry = new Request.NewEntry(queue, 1, prefix, null);
         boolean onlyIfFree = random.nextInt(4) == 0;
         Result result = submit(connection.session, new Request.Acquire(List.of(newEntry), Acl.OPEN, onlyIfFree, false));
-        if (result instanceof Result.Multi multi
-                && multi.ops().get(multi.ops().size() - 1) instanceof Result.Created created) {
+        if (result instanceof Result.Multi multi && multi.ops().getLast() instanceof Result.Created created) {
             LockEntry entry = LockEntry.of(created.path(), connection.session, leader.tree());
             assertThat(entry.state()).isNotEqualTo(EntryState.GONE);
             assertThat(onlyIfFree && entry.state() != EntryState.GRANTED).isFalse();

@@ -223,24 +223,41 @@ final class Checkers {
     void onSend(SimNode node, int to, Message m) {
         detector.onSend(m);
         SimDisk disk = node.disk();
-        if (m instanceof Message.Ack ack) {
-            boolean epochOnly = Zxid.counter(ack.zxid()) == 0;
-            // the first ack covers the whole history; a snapshot may be ahead of the zxids in later acks
-            acked[node.index()] = Math.max(acked[node.index()], epochOnly ? disk.last() : ack.zxid());
-            verdict.that(
-                    disk.currentEpoch() >= Zxid.epoch(ack.zxid()), "AckedIsDurable", "ack before the epoch is on disk");
-            verdict.that(
-                    epochOnly || disk.last() >= ack.zxid(),
-                    "AckedIsDurable",
-                    () -> node.id() + " acks " + text(ack.zxid()) + ", but has " + text(disk.last()) + " on disk");
-        } else if (m instanceof Message.CommitIfDurable commit) { // the follower counts this as the leader's ack
-            acked[node.index()] = Math.max(acked[node.index()], commit.zxid());
-            verdict.that(
-                    disk.last() >= commit.zxid(),
-                    "AckedIsDurable",
-                    () -> node.id() + " reports that it has " + text(commit.zxid()) + ", but has " + text(disk.last()));
-        } else if (m instanceof Message.AckEpoch ack) {
-            checkPromise(node, to, ack);
+        switch (m) {
+            case Message.Ack ack -> {
+                boolean epochOnly = Zxid.counter(ack.zxid()) == 0;
+                // the first ack covers the whole history; a snapshot may be ahead of the zxids in later acks
+                acked[node.index()] = Math.max(acked[node.index()], epochOnly ? disk.last() : ack.zxid());
+                verdict.that(
+                        disk.currentEpoch() >= Zxid.epoch(ack.zxid()),
+                        "AckedIsDurable",
+                        "ack before the epoch is on disk");
+                verdict.that(
+                        epochOnly || disk.last() >= ack.zxid(),
+                        "AckedIsDurable",
+                        () -> node.id() + " acks " + text(ack.zxid()) + ", but has " + text(disk.last()) + " on disk");
+            }
+            case Message.CommitIfDurable commit -> {
+                // The follower counts this as the leader's ack.
+                acked[node.index()] = Math.max(acked[node.index()], commit.zxid());
+                verdict.that(
+                        disk.last() >= commit.zxid(),
+                        "AckedIsDurable",
+                        () -> node.id() + " reports that it has " + text(commit.zxid()) + ", but has "
+                                + text(disk.last()));
+            }
+            case Message.AckEpoch ack -> checkPromise(node, to, ack);
+            case Message.Notification _,
+                    Message.FollowerInfo _,
+                    Message.LeaderInfo _,
+                    Message.Trunc _,
+                    Message.Snap _,
+                    Message.NewLeader _,
+                    Message.UpToDate _,
+                    Message.Propose _,
+                    Message.Commit _,
+                    Message.Abdicate _,
+                    Message.Ping _ -> {}
         }
     }
 

@@ -116,21 +116,28 @@ final class ClientHistory {
 
     /** Returns the request that corresponds to a transaction that the leader initiated. */
     private Submission housekeeping(Txn txn) {
-        if (txn instanceof Txn.Extended extended) {
-            return housekeeping(extended.main());
-        }
-        if (txn instanceof Txn.CloseSession close) {
-            sim.stats().expiries++;
-            return Submission.ofServer(new Request.ExpireSession(close.id()));
-        }
-        if (txn instanceof Txn.Delete delete) {
-            verdict.that(model.mayTidyUp(delete.path()), "Integrity", () -> "no client requested " + txn);
-            return Submission.ofServer(new Request.Delete(delete.path(), Request.ANY_VERSION));
-        }
-        if (txn instanceof Txn.Failed || txn instanceof Txn.Noop) { // A leadership transfer is a no-op.
-            return Submission.ofServer(new Request.Sync());
-        }
-        throw new SimFailure("Integrity", "no client requested " + txn);
+        return switch (txn) {
+            case Txn.Extended extended -> housekeeping(extended.main());
+            case Txn.CloseSession close -> {
+                sim.stats().expiries++;
+                yield Submission.ofServer(new Request.ExpireSession(close.id()));
+            }
+            case Txn.Delete delete -> {
+                verdict.that(model.mayTidyUp(delete.path()), "Integrity", () -> "no client requested " + txn);
+                yield Submission.ofServer(new Request.Delete(delete.path(), Request.ANY_VERSION));
+            }
+            case Txn.Failed _, Txn.Noop _ -> {
+                // A leadership transfer is a no-op.
+                yield Submission.ofServer(new Request.Sync());
+            }
+            case Txn.Create _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Multi _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseCrowdedSession _ -> throw new SimFailure("Integrity", "no client requested " + txn);
+        };
     }
 
     private void checkClose(Txn txn) {

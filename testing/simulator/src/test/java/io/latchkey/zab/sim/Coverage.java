@@ -57,28 +57,19 @@ final class Coverage {
     }
 
     private static long followerSession(Message m) {
-        if (m instanceof Message.Propose p) {
-            return p.followerSession();
-        } else if (m instanceof Message.Commit c) {
-            return c.followerSession();
-        } else if (m instanceof Message.CommitIfDurable c) {
-            return c.followerSession();
-        } else if (m instanceof Message.Ack a) {
-            return a.followerSession();
-        } else if (m instanceof Message.AckEpoch a) {
-            return a.followerSession();
-        } else if (m instanceof Message.Ping p) {
-            return p.followerSession();
-        } else if (m instanceof Message.Trunc t) {
-            return t.followerSession();
-        } else if (m instanceof Message.Snap s) {
-            return s.followerSession();
-        } else if (m instanceof Message.NewLeader n) {
-            return n.followerSession();
-        } else if (m instanceof Message.UpToDate u) {
-            return u.followerSession();
-        }
-        return NONE;
+        return switch (m) {
+            case Message.Propose p -> p.followerSession();
+            case Message.Commit c -> c.followerSession();
+            case Message.CommitIfDurable c -> c.followerSession();
+            case Message.Ack a -> a.followerSession();
+            case Message.AckEpoch a -> a.followerSession();
+            case Message.Ping p -> p.followerSession();
+            case Message.Trunc t -> t.followerSession();
+            case Message.Snap s -> s.followerSession();
+            case Message.NewLeader n -> n.followerSession();
+            case Message.UpToDate u -> u.followerSession();
+            case Message.Notification _, Message.FollowerInfo _, Message.LeaderInfo _, Message.Abdicate _ -> NONE;
+        };
     }
 
     /**

@@ -48,47 +48,53 @@ final class FollowerSessionMutations {
                 }
                 return new Message.FollowerInfo(renumbering.substituted(), info.acceptedEpoch(), info.disk());
             }
-            if (m instanceof Message.AckEpoch a
-                    && renumbering != null
-                    && renumbering.original() == a.followerSession()) {
-                return new Message.AckEpoch(
-                        renumbering.substituted(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
-            } else if (m instanceof Message.Ack a
-                    && renumbering != null
-                    && renumbering.original() == a.followerSession()) {
-                return new Message.Ack(renumbering.substituted(), a.zxid());
-            } else if (m instanceof Message.Ping p
-                    && renumbering != null
-                    && renumbering.original() == p.followerSession()) {
-                return new Message.Ping(renumbering.substituted(), p.round());
-            }
-            return m;
+            return renumbering == null ? m : renumbered(m, renumbering);
+        }
+
+        private static Message renumbered(Message m, Renumbering renumbering) {
+            return switch (m) {
+                case Message.AckEpoch a
+                when renumbering.original() == a.followerSession() ->
+                    new Message.AckEpoch(
+                            renumbering.substituted(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
+                case Message.Ack a
+                when renumbering.original() == a.followerSession() ->
+                    new Message.Ack(renumbering.substituted(), a.zxid());
+                case Message.Ping p
+                when renumbering.original() == p.followerSession() ->
+                    new Message.Ping(renumbering.substituted(), p.round());
+                case Message.Notification _,
+                        Message.FollowerInfo _,
+                        Message.LeaderInfo _,
+                        Message.AckEpoch _,
+                        Message.Trunc _,
+                        Message.Snap _,
+                        Message.NewLeader _,
+                        Message.UpToDate _,
+                        Message.Propose _,
+                        Message.Ack _,
+                        Message.Commit _,
+                        Message.CommitIfDurable _,
+                        Message.Abdicate _,
+                        Message.Ping _ -> m;
+            };
         }
 
         @Override
         Message onSend(SimNode node, int to, Message m) {
-            if (m instanceof Message.LeaderInfo i) {
-                return new Message.LeaderInfo(original(i.followerSession()), i.newEpoch());
-            } else if (m instanceof Message.Trunc t) {
-                return new Message.Trunc(original(t.followerSession()), t.keepTo());
-            } else if (m instanceof Message.Snap s) {
-                return new Message.Snap(original(s.followerSession()), s.zxid(), s.image(), s.config());
-            } else if (m instanceof Message.NewLeader n) {
-                return new Message.NewLeader(original(n.followerSession()), n.epoch());
-            } else if (m instanceof Message.UpToDate u) {
-                return new Message.UpToDate(original(u.followerSession()), u.committed());
-            } else if (m instanceof Message.Propose p) {
-                return new Message.Propose(original(p.followerSession()), p.proposal());
-            } else if (m instanceof Message.Commit c) {
-                return new Message.Commit(original(c.followerSession()), c.zxid());
-            } else if (m instanceof Message.CommitIfDurable c) {
-                return new Message.CommitIfDurable(original(c.followerSession()), c.zxid());
-            } else if (m instanceof Message.Abdicate a) {
-                return new Message.Abdicate(original(a.followerSession()), a.successor());
-            } else if (m instanceof Message.Ping p) {
-                return new Message.Ping(original(p.followerSession()), p.round());
-            }
-            return m;
+            return switch (m) {
+                case Message.LeaderInfo i -> new Message.LeaderInfo(original(i.followerSession()), i.newEpoch());
+                case Message.Trunc t -> new Message.Trunc(original(t.followerSession()), t.keepTo());
+                case Message.Snap s -> new Message.Snap(original(s.followerSession()), s.zxid(), s.image(), s.config());
+                case Message.NewLeader n -> new Message.NewLeader(original(n.followerSession()), n.epoch());
+                case Message.UpToDate u -> new Message.UpToDate(original(u.followerSession()), u.committed());
+                case Message.Propose p -> new Message.Propose(original(p.followerSession()), p.proposal());
+                case Message.Commit c -> new Message.Commit(original(c.followerSession()), c.zxid());
+                case Message.CommitIfDurable c -> new Message.CommitIfDurable(original(c.followerSession()), c.zxid());
+                case Message.Abdicate a -> new Message.Abdicate(original(a.followerSession()), a.successor());
+                case Message.Ping p -> new Message.Ping(original(p.followerSession()), p.round());
+                case Message.Notification _, Message.FollowerInfo _, Message.AckEpoch _, Message.Ack _ -> m;
+            };
         }
 
         private long original(long session) {

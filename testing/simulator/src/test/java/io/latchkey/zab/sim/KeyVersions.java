@@ -46,12 +46,20 @@ final class KeyVersions {
     }
 
     void onCommitted(long zxid, Txn op) {
-        if (op instanceof Txn.Create create && create.data() != null) {
-            onChanged(zxid, create.path(), create.data());
-        } else if (op instanceof Txn.SetData set) {
-            onChanged(zxid, set.path(), set.data());
-        } else if (op instanceof Txn.Delete delete) {
-            onChanged(zxid, delete.path(), null);
+        switch (op) {
+            case Txn.Create create when create.data() != null -> onChanged(zxid, create.path(), create.data());
+            case Txn.SetData set -> onChanged(zxid, set.path(), set.data());
+            case Txn.Delete delete -> onChanged(zxid, delete.path(), null);
+            case Txn.Create _,
+                    Txn.SetAcl _,
+                    Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> {}
         }
     }
 

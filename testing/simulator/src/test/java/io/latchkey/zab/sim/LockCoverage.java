@@ -28,14 +28,28 @@ final class LockCoverage {
         if (cause != null) {
             op.maximumAt = cause.path.equals(PermitMax.PATH) ? cause.zxid : cause.maximumAt;
         }
-        if (op.request instanceof Request.Acquire r) {
-            sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
-        } else if (op.request instanceof Request.TakePermits r) {
-            sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
-        } else if (op.request instanceof Request.Delete r) {
-            onDelete(r, cause);
-        } else if (op.request instanceof Request.Multi r && r.ops().get(0) instanceof Request.Delete entry) {
-            sim.locks().permits().onMaximumRead(entry.path(), op.maximumAt);
+        if (op.request == null) {
+            return;
+        }
+        switch (op.request) {
+            case Request.Acquire r -> sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
+            case Request.TakePermits r -> sim.rareStates().sawIf(r.retried(), RareState.ACQUIRE_RETRIED);
+            case Request.Delete r -> onDelete(r, cause);
+            case Request.Multi r
+            when r.ops().get(0) instanceof Request.Delete entry ->
+                sim.locks().permits().onMaximumRead(entry.path(), op.maximumAt);
+            case Request.OfNode _,
+                    Request.Multi _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> {}
         }
     }
 
@@ -62,7 +76,7 @@ final class LockCoverage {
     private void onChanged(List<Request> ops, String result) {
         if (ops.get(0) instanceof Request.Create create && LockQueues.isShared(create.path())) {
             sim.rareStates().sawIf(result.startsWith("[failed NODE_EXISTS"), RareState.DOWNGRADE_FOUND);
-        } else if (ops.get(ops.size() - 1) instanceof Request.Create create && PermitHistory.isPermit(create.path())) {
+        } else if (ops.getLast() instanceof Request.Create create && PermitHistory.isPermit(create.path())) {
             sim.rareStates().sawIf(!result.startsWith("[failed"), RareState.PERMITS_WAITED_FOR);
         }
     }

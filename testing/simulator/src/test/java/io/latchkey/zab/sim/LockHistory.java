@@ -131,39 +131,58 @@ final class LockHistory {
 
     private void onOp(long zxid, TxnRecord txn, Txn op) {
         boolean byLeader = txn.originNumber() == 0;
-        if (op instanceof Txn.Create create && GuardedWrite.isValue(create.path())) {
-            checkWriter(create.path(), GuardedWrite.token(create.data()));
-        } else if (op instanceof Txn.Create create && LockQueues.isEntry(create.path())) {
-            checkNew(create.path(), create.ephemeralOwner());
-            minHolds.onCreated(create.path());
-            queues.add(create.path(), create.ephemeralOwner(), zxid, sim.clock().nowMs());
-        } else if (op instanceof Txn.Delete delete) {
-            Entry entry = queues.get(delete.path());
-            if (entry != null) {
-                checkDelay(entry);
-                if (!entry.isTombstone() && !forceReleased.contains(entry.path())) {
-                    checkDeletion(entry, txn);
+        switch (op) {
+            case Txn.Create create
+            when GuardedWrite.isValue(create.path()) -> checkWriter(create.path(), GuardedWrite.token(create.data()));
+            case Txn.Create create
+            when LockQueues.isEntry(create.path()) -> {
+                checkNew(create.path(), create.ephemeralOwner());
+                minHolds.onCreated(create.path());
+                queues.add(
+                        create.path(),
+                        create.ephemeralOwner(),
+                        zxid,
+                        sim.clock().nowMs());
+            }
+            case Txn.Delete delete -> {
+                Entry entry = queues.get(delete.path());
+                if (entry != null) {
+                    checkDelay(entry);
+                    if (!entry.isTombstone() && !forceReleased.contains(entry.path())) {
+                        checkDeletion(entry, txn);
+                    }
+                    queues.remove(entry);
+                } else if (PermitHistory.isPermit(delete.path())) {
+                    checkNotHeld(delete.path());
                 }
-                queues.remove(entry);
-            } else if (PermitHistory.isPermit(delete.path())) {
-                checkNotHeld(delete.path());
             }
-        } else if (op instanceof Txn.SetData write && GuardedWrite.isValue(write.path())) {
-            checkWriter(write.path(), GuardedWrite.token(write.data()));
-        } else if (op instanceof Txn.CloseSession close) {
-            checkNotHeld(close.id());
-            List<String> retained =
-                    close.delayed().stream().map(close.ephemerals()::get).toList();
-            if (byLeader || close.expired()) {
-                checkRetained(close.id(), retained);
+            case Txn.SetData write
+            when GuardedWrite.isValue(write.path()) -> checkWriter(write.path(), GuardedWrite.token(write.data()));
+            case Txn.CloseSession close -> {
+                checkNotHeld(close.id());
+                List<String> retained =
+                        close.delayed().stream().map(close.ephemerals()::get).toList();
+                if (byLeader || close.expired()) {
+                    checkRetained(close.id(), retained);
+                }
+                int tombstones = queues.close(
+                        close.id(),
+                        path -> minHolds.hasStarted(path)
+                                ? retained.contains(path)
+                                : (byLeader || close.expired()) && LockDelay.ms(path) > 0,
+                        sim.clock().nowMs());
+                sim.rareStates().sawIf(tombstones > 0, RareState.TOMBSTONE_LEFT);
             }
-            int tombstones = queues.close(
-                    close.id(),
-                    path -> minHolds.hasStarted(path)
-                            ? retained.contains(path)
-                            : (byLeader || close.expired()) && LockDelay.ms(path) > 0,
-                    sim.clock().nowMs());
-            sim.rareStates().sawIf(tombstones > 0, RareState.TOMBSTONE_LEFT);
+            case Txn.Create _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> {}
         }
     }
 

@@ -42,23 +42,32 @@ final class PermitHistory {
     }
 
     private void onOp(long zxid, long since, Txn op) {
-        if (op instanceof Txn.Create create
-                && isPermit(create.path())
-                && create.path().startsWith(SEMAPHORE)) {
-            taken.put(create.path(), create.ephemeralOwner());
-            long limit = maximumSince(since);
-            verdict.that(
-                    taken.size() <= limit,
-                    PERMITS,
-                    () -> "the permit limit is " + limit + ", but the held permits are " + taken);
-        } else if (op instanceof Txn.Create create && create.path().equals(PermitMax.PATH)) {
-            maxima.put(zxid, Results.number(create.data()));
-        } else if (op instanceof Txn.SetData set && set.path().equals(PermitMax.PATH)) {
-            maxima.put(zxid, Results.number(set.data()));
-        } else if (op instanceof Txn.Delete delete) {
-            releasedZxid = taken.remove(delete.path()) == null ? releasedZxid : zxid;
-        } else if (op instanceof Txn.CloseSession close) {
-            releasedZxid = taken.values().removeIf(owner -> owner == close.id()) ? zxid : releasedZxid;
+        switch (op) {
+            case Txn.Create create
+            when isPermit(create.path()) && create.path().startsWith(SEMAPHORE) -> {
+                taken.put(create.path(), create.ephemeralOwner());
+                long limit = maximumSince(since);
+                verdict.that(
+                        taken.size() <= limit,
+                        PERMITS,
+                        () -> "the permit limit is " + limit + ", but the held permits are " + taken);
+            }
+            case Txn.Create create
+            when create.path().equals(PermitMax.PATH) -> maxima.put(zxid, Results.number(create.data()));
+            case Txn.SetData set when set.path().equals(PermitMax.PATH) -> maxima.put(zxid, Results.number(set.data()));
+            case Txn.Delete delete -> releasedZxid = taken.remove(delete.path()) == null ? releasedZxid : zxid;
+            case Txn.CloseSession close ->
+                releasedZxid = taken.values().removeIf(owner -> owner == close.id()) ? zxid : releasedZxid;
+            case Txn.Create _,
+                    Txn.SetData _,
+                    Txn.SetAcl _,
+                    Txn.Noop _,
+                    Txn.Multi _,
+                    Txn.Extended _,
+                    Txn.OpenSession _,
+                    Txn.AttachSession _,
+                    Txn.CloseCrowdedSession _,
+                    Txn.Failed _ -> {}
         }
     }
 

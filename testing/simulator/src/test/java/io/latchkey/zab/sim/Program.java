@@ -46,6 +46,6 @@ enum Program {
     }
 
     Program plus(int steps) {
-        return values()[Math.max(0, Math.min(values().length - 1, ordinal() + steps))];
+        return values()[Math.clamp(ordinal() + steps, 0, values().length - 1)];
     }
 }

@@ -70,7 +70,7 @@ final class RareStateDetector {
         states.sawIf(keptHistory && lost.contains(WriteKind.ENTER_EPOCH), RareState.CRASH_BEFORE_EPOCH);
         states.sawIf(keptHistory && lost.contains(WriteKind.APPEND), RareState.CRASH_AMONG_APPENDS);
         if (!kept.isEmpty() && !lost.isEmpty()) {
-            WriteKind last = kept.get(kept.size() - 1);
+            WriteKind last = kept.getLast();
             states.sawIf(last == WriteKind.INSTALL, RareState.CRASH_AFTER_INSTALL);
             states.sawIf(last == WriteKind.TRUNCATE, RareState.CRASH_AFTER_TRUNCATE);
         }
@@ -181,19 +181,34 @@ final class RareStateDetector {
 
     private void onSyncMessage(SimNode node, Message m) {
         Sync sync = syncs.getOrDefault(node.id(), Sync.NONE);
-        if (m instanceof Message.Trunc t) {
-            boolean drops = t.keepTo() < node.zab().history().last();
-            states.sawIf(drops && dropsConfig(node.disk(), t.keepTo()), RareState.CONFIG_TRUNCATED);
-            states.sawIf(drops, RareState.TRUNCATED);
-            syncs.put(node.id(), drops ? Sync.TRUNC : Sync.NONE);
-        } else if (m instanceof Message.Snap) {
-            states.saw(RareState.SNAP_TAKEN);
-            syncs.put(node.id(), Sync.SNAP);
-        } else if (m instanceof Message.Propose) {
-            states.sawIf(sync == Sync.SNAP, RareState.PROPOSALS_BEHIND_SNAP);
-            if (sync == Sync.NONE) {
-                syncs.put(node.id(), Sync.DIFF);
+        switch (m) {
+            case Message.Trunc t -> {
+                boolean drops = t.keepTo() < node.zab().history().last();
+                states.sawIf(drops && dropsConfig(node.disk(), t.keepTo()), RareState.CONFIG_TRUNCATED);
+                states.sawIf(drops, RareState.TRUNCATED);
+                syncs.put(node.id(), drops ? Sync.TRUNC : Sync.NONE);
             }
+            case Message.Snap _ -> {
+                states.saw(RareState.SNAP_TAKEN);
+                syncs.put(node.id(), Sync.SNAP);
+            }
+            case Message.Propose _ -> {
+                states.sawIf(sync == Sync.SNAP, RareState.PROPOSALS_BEHIND_SNAP);
+                if (sync == Sync.NONE) {
+                    syncs.put(node.id(), Sync.DIFF);
+                }
+            }
+            case Message.Notification _,
+                    Message.FollowerInfo _,
+                    Message.LeaderInfo _,
+                    Message.AckEpoch _,
+                    Message.NewLeader _,
+                    Message.UpToDate _,
+                    Message.Ack _,
+                    Message.Commit _,
+                    Message.CommitIfDurable _,
+                    Message.Abdicate _,
+                    Message.Ping _ -> {}
         }
     }
 
@@ -202,19 +217,34 @@ final class RareStateDetector {
     }
 
     private void onLeaderReceives(SimNode node, Phase phase, Message m) {
-        if (m instanceof Message.FollowerInfo info) {
-            states.sawIf(info.acceptedEpoch() > node.zab().acceptedEpoch(), RareState.LATER_PROMISE_MET);
-        } else if (m instanceof Message.AckEpoch a) {
-            states.sawIf(phase == Phase.BROADCAST, RareState.LATE_LEARNER);
-            states.sawIf(
-                    phase == Phase.DISCOVERY && a.currentEpoch() > node.zab().currentEpoch(),
-                    RareState.NEWER_HISTORY_MET);
-            boolean pending = node.disk().acceptedEpoch() < node.zab().acceptedEpoch();
-            states.sawIf(a.promised() && pending, RareState.LEADERS_PROMISE_LAST);
-        } else if (m instanceof Message.Ack) {
-            boolean pending = phase == Phase.SYNCHRONIZATION
-                    && node.disk().currentEpoch() < node.zab().acceptedEpoch();
-            states.sawIf(pending, RareState.LEADERS_ACK_LAST);
+        switch (m) {
+            case Message.FollowerInfo info ->
+                states.sawIf(info.acceptedEpoch() > node.zab().acceptedEpoch(), RareState.LATER_PROMISE_MET);
+            case Message.AckEpoch a -> {
+                states.sawIf(phase == Phase.BROADCAST, RareState.LATE_LEARNER);
+                states.sawIf(
+                        phase == Phase.DISCOVERY
+                                && a.currentEpoch() > node.zab().currentEpoch(),
+                        RareState.NEWER_HISTORY_MET);
+                boolean pending = node.disk().acceptedEpoch() < node.zab().acceptedEpoch();
+                states.sawIf(a.promised() && pending, RareState.LEADERS_PROMISE_LAST);
+            }
+            case Message.Ack _ -> {
+                boolean pending = phase == Phase.SYNCHRONIZATION
+                        && node.disk().currentEpoch() < node.zab().acceptedEpoch();
+                states.sawIf(pending, RareState.LEADERS_ACK_LAST);
+            }
+            case Message.Notification _,
+                    Message.LeaderInfo _,
+                    Message.Trunc _,
+                    Message.Snap _,
+                    Message.NewLeader _,
+                    Message.UpToDate _,
+                    Message.Propose _,
+                    Message.Commit _,
+                    Message.CommitIfDurable _,
+                    Message.Abdicate _,
+                    Message.Ping _ -> {}
         }
     }
 }

@@ -137,20 +137,31 @@ public final class ReferenceModel {
             }
         }
         Request request = submission.request();
-        if (request instanceof Request.OpenSession r) {
-            attachments.put(r.id(), zxid);
-            return Results.ATTACHED;
-        } else if (request instanceof Request.AttachSession r) {
-            return attachments.replace(r.id(), zxid) == null
-                    ? Results.failed(ErrorCode.SESSION_EXPIRED)
-                    : Results.ATTACHED;
-        } else if (request instanceof Request.CloseSession r) {
-            return close(zxid, r.id(), false);
-        } else if (request instanceof Request.ExpireSession r) {
-            return close(zxid, r.id(), true);
-        } else if (request instanceof Request.Multi r) {
-            return multi(zxid, session, r, opErrors);
-        }
+        return switch (request) {
+            case Request.OpenSession r -> {
+                attachments.put(r.id(), zxid);
+                yield Results.ATTACHED;
+            }
+            case Request.AttachSession r ->
+                attachments.replace(r.id(), zxid) == null
+                        ? Results.failed(ErrorCode.SESSION_EXPIRED)
+                        : Results.ATTACHED;
+            case Request.CloseSession r -> close(zxid, r.id(), false);
+            case Request.ExpireSession r -> close(zxid, r.id(), true);
+            case Request.Multi r -> multi(zxid, session, r, opErrors);
+            case Request.OfNode _,
+                    Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> single(zxid, session, request);
+        };
+    }
+
+    private String single(long zxid, long session, Request request) {
         Changes changes = new Changes();
         String result = op(session, request, changes);
         if (!result.startsWith("failed")) { // a lock request has several steps
@@ -238,42 +249,51 @@ public final class ReferenceModel {
     }
 
     private String op(long session, Request request, Changes tree) {
-        if (request instanceof Request.Create r) {
-            return create(session, r, tree);
-        } else if (request instanceof Request.SetData r) {
-            Node node = tree.get(r.path());
-            if (node == null || isVersionMismatch(r.version(), node)) {
-                return versionError(node);
+        return switch (request) {
+            case Request.Create r -> create(session, r, tree);
+            case Request.SetData r -> {
+                Node node = tree.get(r.path());
+                if (node == null || isVersionMismatch(r.version(), node)) {
+                    yield versionError(node);
+                }
+                tree.put(
+                        r.path(),
+                        new Node(node.version + 1, Results.number(r.data()), node.owner, node.creates, node.kind));
+                yield Results.updated(node.version + 1);
             }
-            tree.put(
-                    r.path(),
-                    new Node(node.version + 1, Results.number(r.data()), node.owner, node.creates, node.kind));
-            return Results.updated(node.version + 1);
-        } else if (request instanceof Request.Delete r) {
-            Node node = tree.get(r.path());
-            if (node == null || isVersionMismatch(r.version(), node)) {
-                return versionError(node);
+            case Request.Delete r -> {
+                Node node = tree.get(r.path());
+                if (node == null || isVersionMismatch(r.version(), node)) {
+                    yield versionError(node);
+                }
+                if (tree.hasChildren(r.path())) {
+                    yield Results.failed(ErrorCode.NOT_EMPTY);
+                }
+                tree.put(r.path(), null);
+                if (node.owner == session && r.version() == Request.ANY_VERSION && isInMinHold(r.path())) {
+                    addTombstone(r.path(), tree);
+                }
+                yield Results.DONE;
             }
-            if (tree.hasChildren(r.path())) {
-                return Results.failed(ErrorCode.NOT_EMPTY);
+            case Request.SetAcl r -> setAcl(session, r.path(), MinHold.requestedBy(r));
+            case Request.Check r -> {
+                Node node = tree.get(r.path());
+                yield node == null || isVersionMismatch(r.version(), node) ? versionError(node) : Results.DONE;
             }
-            tree.put(r.path(), null);
-            if (node.owner == session && r.version() == Request.ANY_VERSION && isInMinHold(r.path())) {
-                addTombstone(r.path(), tree);
-            }
-            return Results.DONE;
-        } else if (request instanceof Request.SetAcl r) {
-            return setAcl(session, r.path(), MinHold.requestedBy(r));
-        } else if (request instanceof Request.Check r) {
-            Node node = tree.get(r.path());
-            return node == null || isVersionMismatch(r.version(), node) ? versionError(node) : Results.DONE;
-        }
-        if (request instanceof Request.Acquire r) {
-            return acquire(session, r, tree);
-        } else if (request instanceof Request.TakePermits r) {
-            return takePermits(session, r, tree);
-        }
-        return Results.DONE; // a sync
+            case Request.Acquire r -> acquire(session, r, tree);
+            case Request.TakePermits r -> takePermits(session, r, tree);
+            case Request.Multi _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> Results.DONE; // a sync
+        };
     }
 
     // Locks. Sequence numbers do not overflow in a run, so the last ten characters give the queue order.

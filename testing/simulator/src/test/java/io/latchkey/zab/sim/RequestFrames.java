@@ -56,44 +56,69 @@ final class RequestFrames {
     }
 
     static OpCode typeOf(Request request) {
-        if (request instanceof Request.Create) {
-            return OpCode.CREATE2;
-        } else if (request instanceof Request.Delete) {
-            return OpCode.DELETE;
-        } else if (request instanceof Request.SetData) {
-            return OpCode.SET_DATA;
-        } else if (request instanceof Request.Check) {
-            return OpCode.CHECK;
-        } else if (request instanceof Request.Multi) {
-            return OpCode.MULTI;
-        }
-        return request instanceof Request.Sync ? OpCode.SYNC : OpCode.CLOSE_SESSION;
+        return switch (request) {
+            case Request.Create _ -> OpCode.CREATE2;
+            case Request.Delete _ -> OpCode.DELETE;
+            case Request.SetData _ -> OpCode.SET_DATA;
+            case Request.Check _ -> OpCode.CHECK;
+            case Request.Multi _ -> OpCode.MULTI;
+            case Request.Sync _ -> OpCode.SYNC;
+            case Request.SetAcl _,
+                    Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> OpCode.CLOSE_SESSION;
+        };
     }
 
     private static void write(FieldWriter out, Request request) {
-        if (request instanceof Request.Create create) {
-            out.writeString(create.path());
-            out.writeBuffer(create.data());
-            out.writeOpenAcl();
-            out.writeInt(create.mode().flags());
-        } else if (request instanceof Request.Delete delete) {
-            out.writeString(delete.path());
-            out.writeInt(delete.version());
-        } else if (request instanceof Request.SetData set) {
-            out.writeString(set.path());
-            out.writeBuffer(set.data());
-            out.writeInt(set.version());
-        } else if (request instanceof Request.Check check) {
-            out.writeString(check.path());
-            out.writeInt(check.version());
-        } else if (request instanceof Request.Multi multi) {
-            for (Request op : multi.ops()) {
-                writePartHeader(out, typeOf(op).type(), false);
-                write(out, op);
+        switch (request) {
+            case Request.Create create -> {
+                out.writeString(create.path());
+                out.writeBuffer(create.data());
+                out.writeOpenAcl();
+                out.writeInt(create.mode().flags());
             }
-            writePartHeader(out, -1, true);
-        } else if (request instanceof Request.Sync) {
-            out.writeString("/");
+            case Request.Delete delete -> {
+                out.writeString(delete.path());
+                out.writeInt(delete.version());
+            }
+            case Request.SetData set -> {
+                out.writeString(set.path());
+                out.writeBuffer(set.data());
+                out.writeInt(set.version());
+            }
+            case Request.Check check -> {
+                out.writeString(check.path());
+                out.writeInt(check.version());
+            }
+            case Request.Multi multi -> {
+                for (Request op : multi.ops()) {
+                    writePartHeader(out, typeOf(op).type(), false);
+                    write(out, op);
+                }
+                writePartHeader(out, -1, true);
+            }
+            case Request.Sync _ -> out.writeString("/");
+            case Request.SetAcl _,
+                    Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.CloseSession _,
+                    Request.ExpireSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> {}
         }
     }
 

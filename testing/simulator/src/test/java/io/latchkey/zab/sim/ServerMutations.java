@@ -27,7 +27,7 @@ enum ServerMutations implements SourceMutation {
     NEW_SESSIONS_NOT_TRACKED(
             Runs.WITHOUT_LOCKS,
             "the leader does not track the sessions that it opens",
-            runtime("leader/Primary", "sessions.add(c.session(), ticks);", "")),
+            runtime("leader/Primary", "sessions.add(c.session(), ticks);", "{}")),
     JUDGED_BY_COMMITTED_TREE(
             Runs.WITHOUT_LOCKS,
             "requests are prepared without the uncommitted proposals",
@@ -150,7 +150,7 @@ enum ServerMutations implements SourceMutation {
     READ_SEES_LATER_WRITE(
             Runs.WITHOUT_LOCKS,
             "a read that waits behind a ping sees a later write of its session",
-            server("zk/RequestSequencer", "&& pendingPings > 0", "&& false")),
+            server("zk/RequestSequencer", "if (pendingPings > 0)", "if (false)")),
     PINGS_ANSWERED_ALONE(
             Runs.SILENT_HOLDERS,
             "a server responds to a heartbeat that the leader has not received",

@@ -200,7 +200,7 @@ final class SimDisk {
     }
 
     long logEnd() {
-        return log.isEmpty() ? floor : log.get(log.size() - 1).zxid();
+        return log.isEmpty() ? floor : log.getLast().zxid();
     }
 
     /** The durable proposals above the floor. */
@@ -286,8 +286,8 @@ final class SimDisk {
     }
 
     void truncate(long keepTo) {
-        while (!log.isEmpty() && log.get(log.size() - 1).zxid() > keepTo) {
-            log.remove(log.size() - 1);
+        while (!log.isEmpty() && log.getLast().zxid() > keepTo) {
+            log.removeLast();
         }
     }
 

@@ -30,12 +30,25 @@ final class SyncMutations {
         @Override
         @Nullable
         Message onReceive(SimNode node, int from, Message m) {
-            if (m instanceof Message.Trunc) {
-                armed.add(node.id());
-            } else if (m instanceof Message.Propose && armed.remove(node.id())) {
-                return null;
-            } else if (m instanceof Message.NewLeader) {
-                armed.remove(node.id());
+            switch (m) {
+                case Message.Trunc _ -> armed.add(node.id());
+                case Message.Propose _
+                when armed.remove(node.id()) -> {
+                    return null;
+                }
+                case Message.NewLeader _ -> armed.remove(node.id());
+                case Message.Notification _,
+                        Message.FollowerInfo _,
+                        Message.LeaderInfo _,
+                        Message.AckEpoch _,
+                        Message.Snap _,
+                        Message.UpToDate _,
+                        Message.Propose _,
+                        Message.Ack _,
+                        Message.Commit _,
+                        Message.CommitIfDurable _,
+                        Message.Abdicate _,
+                        Message.Ping _ -> {}
             }
             return m;
         }
@@ -47,12 +60,25 @@ final class SyncMutations {
         @Override
         @Nullable
         Message onReceive(SimNode node, int from, Message m) {
-            if (m instanceof Message.Snap) {
-                armed.add(node.id());
-            } else if (m instanceof Message.NewLeader) {
-                armed.remove(node.id());
-            } else if (m instanceof Message.Propose && armed.contains(node.id())) {
-                return null;
+            switch (m) {
+                case Message.Snap _ -> armed.add(node.id());
+                case Message.NewLeader _ -> armed.remove(node.id());
+                case Message.Propose _
+                when armed.contains(node.id()) -> {
+                    return null;
+                }
+                case Message.Notification _,
+                        Message.FollowerInfo _,
+                        Message.LeaderInfo _,
+                        Message.AckEpoch _,
+                        Message.Trunc _,
+                        Message.UpToDate _,
+                        Message.Propose _,
+                        Message.Ack _,
+                        Message.Commit _,
+                        Message.CommitIfDurable _,
+                        Message.Abdicate _,
+                        Message.Ping _ -> {}
             }
             return m;
         }
@@ -71,12 +97,24 @@ final class SyncMutations {
         @Override
         @Nullable
         Message onReceive(SimNode node, int from, Message m) {
-            if (m instanceof Message.NewLeader) {
-                armed.add(node.id());
-            } else if (m instanceof Message.UpToDate || m instanceof Message.LeaderInfo) {
-                armed.remove(node.id());
-            } else if (m instanceof Message.Propose && armed.contains(node.id())) {
-                return null;
+            switch (m) {
+                case Message.NewLeader _ -> armed.add(node.id());
+                case Message.UpToDate _, Message.LeaderInfo _ -> armed.remove(node.id());
+                case Message.Propose _
+                when armed.contains(node.id()) -> {
+                    return null;
+                }
+                case Message.Notification _,
+                        Message.FollowerInfo _,
+                        Message.AckEpoch _,
+                        Message.Trunc _,
+                        Message.Snap _,
+                        Message.Propose _,
+                        Message.Ack _,
+                        Message.Commit _,
+                        Message.CommitIfDurable _,
+                        Message.Abdicate _,
+                        Message.Ping _ -> {}
             }
             return m;
         }
@@ -125,16 +163,22 @@ final class SyncMutations {
         @Override
         Message onReceive(SimNode node, int from, Message m) {
             long session = currentSessions.getOrDefault(node.id(), 0L);
-            if (m instanceof Message.Propose p) {
-                return new Message.Propose(session, p.proposal());
-            } else if (m instanceof Message.Commit c) {
-                return new Message.Commit(session, c.zxid());
-            } else if (m instanceof Message.NewLeader n) {
-                return new Message.NewLeader(session, n.epoch());
-            } else if (m instanceof Message.UpToDate u) {
-                return new Message.UpToDate(session, u.committed());
-            }
-            return m;
+            return switch (m) {
+                case Message.Propose p -> new Message.Propose(session, p.proposal());
+                case Message.Commit c -> new Message.Commit(session, c.zxid());
+                case Message.NewLeader n -> new Message.NewLeader(session, n.epoch());
+                case Message.UpToDate u -> new Message.UpToDate(session, u.committed());
+                case Message.Notification _,
+                        Message.FollowerInfo _,
+                        Message.LeaderInfo _,
+                        Message.AckEpoch _,
+                        Message.Trunc _,
+                        Message.Snap _,
+                        Message.Ack _,
+                        Message.CommitIfDurable _,
+                        Message.Abdicate _,
+                        Message.Ping _ -> m;
+            };
         }
     }
 

@@ -48,15 +48,23 @@ public final class TurnBudget {
      * @param tree used to count the ephemerals that closing a session deletes
      */
     public boolean tryCharge(Submission submission, long bytes, DataTree tree) {
-        int changes = 1;
-        if (submission.request() instanceof Request.CloseSession r) {
-            changes += tree.ephemeralCount(r.id());
-        } else if (submission.request() instanceof Request.ExpireSession r) {
-            changes += tree.ephemeralCount(r.id());
-        } else if (submission.request() instanceof Request.Multi r) {
-            changes += r.ops().size();
-        }
-        return tryCharge(changes, bytes);
+        int more = switch (submission.request()) {
+            case Request.OfNode _ -> 0;
+            case Request.Multi r -> r.ops().size();
+            case Request.CloseSession r -> tree.ephemeralCount(r.id());
+            case Request.ExpireSession r -> tree.ephemeralCount(r.id());
+            case Request.Acquire _,
+                    Request.TakePermits _,
+                    Request.Sync _,
+                    Request.Refused _,
+                    Request.OpenSession _,
+                    Request.AttachSession _,
+                    Request.Reconfigure _,
+                    Request.TransferLeadership _,
+                    Request.StoreMembers _,
+                    Request.ReapContainer _ -> 0;
+        };
+        return tryCharge(1 + more, bytes);
     }
 
     private boolean tryCharge(long changes, long bytes) {

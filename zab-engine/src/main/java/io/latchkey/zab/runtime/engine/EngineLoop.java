@@ -10,7 +10,6 @@ import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.AcceptedState;
 import io.latchkey.zab.runtime.EngineStatus;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.dispatch.DeferredTurn;
 import io.latchkey.zab.runtime.dispatch.Inbox;

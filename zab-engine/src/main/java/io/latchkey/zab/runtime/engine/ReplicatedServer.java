@@ -279,7 +279,7 @@ public final class ReplicatedServer implements ZabServer {
                 environment.dataBytesMax(),
                 environment.classifier());
         if (!disk.log().isEmpty()) {
-            byte[] last = disk.log().get(disk.log().size() - 1).txn();
+            byte[] last = disk.log().getLast().txn();
             primary.onTimeSeen(TxnFormat.decode(last).timeMs());
         }
         EngineLoop engine = new EngineLoop(
@@ -523,33 +523,43 @@ public final class ReplicatedServer implements ZabServer {
         }
 
         private static long of(Request request) {
-            long bytes = OVERHEAD_BYTES + (request instanceof Request.OfNode r ? of(r.path()) : 0);
-            if (request instanceof Request.Create r) {
-                bytes += of(r.data()) + of(r.acl());
-            } else if (request instanceof Request.SetData r) {
-                bytes += of(r.data());
-            } else if (request instanceof Request.SetAcl r) {
-                bytes += of(r.acl());
-            } else if (request instanceof Request.ReapContainer r) {
-                bytes += of(r.path());
-            } else if (request instanceof Request.OpenSession r) {
-                bytes += of(r.password());
-            } else if (request instanceof Request.AttachSession r) {
-                bytes += of(r.password());
-            } else if (request instanceof Request.Acquire r) {
-                for (Request.NewEntry entry : r.entries()) {
-                    bytes += OVERHEAD_BYTES + of(entry.queue()) + of(entry.prefix()) + of(entry.data());
-                }
-                bytes += of(r.acl());
-            } else if (request instanceof Request.TakePermits r) {
-                Request.NewEntry entry = r.entry();
-                bytes += of(entry.queue()) + of(entry.prefix()) + of(entry.data()) + of(r.acl());
-            } else if (request instanceof Request.Multi r) {
-                for (Request op : r.ops()) {
-                    bytes += of(op);
-                }
-            }
-            return bytes;
+            return OVERHEAD_BYTES
+                    + switch (request) {
+                        case Request.SetData r -> of(r.path()) + of(r.data());
+                        case Request.Create r -> of(r.path()) + of(r.data()) + of(r.acl());
+                        case Request.Delete r -> of(r.path());
+                        case Request.Check r -> of(r.path());
+                        case Request.Multi r -> {
+                            long bytes = 0;
+                            for (Request op : r.ops()) {
+                                bytes += of(op);
+                            }
+                            yield bytes;
+                        }
+                        case Request.Acquire r -> {
+                            long bytes = of(r.acl());
+                            for (Request.NewEntry entry : r.entries()) {
+                                bytes += OVERHEAD_BYTES + of(entry);
+                            }
+                            yield bytes;
+                        }
+                        case Request.TakePermits r -> of(r.entry()) + of(r.acl());
+                        case Request.SetAcl r -> of(r.path()) + of(r.acl());
+                        case Request.ReapContainer r -> of(r.path());
+                        case Request.OpenSession r -> of(r.password());
+                        case Request.AttachSession r -> of(r.password());
+                        case Request.Sync _,
+                                Request.Refused _,
+                                Request.CloseSession _,
+                                Request.ExpireSession _,
+                                Request.Reconfigure _,
+                                Request.TransferLeadership _,
+                                Request.StoreMembers _ -> 0;
+                    };
+        }
+
+        private static long of(Request.NewEntry entry) {
+            return of(entry.queue()) + of(entry.prefix()) + of(entry.data());
         }
 
         private static long of(String text) {

@@ -222,11 +222,14 @@ public final class Primary {
 
     private void onProposed(long zxid, List<Change> changes) {
         for (int i = 0; i < changes.size(); i++) {
-            if (changes.get(i) instanceof Change.SessionAttached resumed) {
-                // A follower can commit the resume, and respond to its client, long before this server commits it.
-                sessions.touch(resumed.session().id(), ticks);
-            } else if (changes.get(i) instanceof Change.SessionClosed closed && closed.expired()) {
-                expiries.add(closed.id(), zxid);
+            switch (changes.get(i)) {
+                case Change.OfNode _ -> {}
+                case Change.SessionAttached resumed -> {
+                    // A follower can commit the resume, and respond to its client, long before this server commits it.
+                    sessions.touch(resumed.session().id(), ticks);
+                }
+                case Change.SessionClosed closed when closed.expired() -> expiries.add(closed.id(), zxid);
+                case Change.SessionOpened _, Change.SessionClosed _ -> {}
             }
         }
     }
@@ -326,13 +329,15 @@ public final class Primary {
         }
         tombstones.onCommitted(applied.changes(), ticks);
         for (Change change : applied.changes()) {
-            if (change instanceof Change.SessionOpened c) {
-                sessions.add(c.session(), ticks);
-            } else if (change instanceof Change.SessionAttached c) {
-                sessions.touch(c.session().id(), ticks); // Again, because the client could not ping during the commit.
-            } else if (change instanceof Change.SessionClosed c) {
-                sessions.remove(c.id());
-                expiries.remove(c.id());
+            switch (change) {
+                case Change.OfNode _ -> {}
+                case Change.SessionOpened c -> sessions.add(c.session(), ticks);
+                // Again, because the client could not ping during the commit.
+                case Change.SessionAttached c -> sessions.touch(c.session().id(), ticks);
+                case Change.SessionClosed c -> {
+                    sessions.remove(c.id());
+                    expiries.remove(c.id());
+                }
             }
         }
     }

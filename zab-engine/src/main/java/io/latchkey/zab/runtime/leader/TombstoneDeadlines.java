@@ -73,13 +73,14 @@ public final class TombstoneDeadlines {
             expired |= changes.get(i) instanceof Change.SessionClosed c && c.expired();
         }
         for (int i = 0; i < changes.size(); i++) {
-            Change change = changes.get(i);
-            if (change instanceof Change.Created c && c.node().kind() == NodeKind.TOMBSTONE) {
-                add(c.path(), c.node(), expired ? LockDelay.ms(c.path()) : 0, nowTicks);
-            } else if (change instanceof Change.AclChanged c && c.node().kind() == NodeKind.TOMBSTONE) {
-                add(c.path(), c.node(), LockDelay.ms(c.path()), nowTicks);
-            } else if (change instanceof Change.Deleted c && c.was().kind() == NodeKind.TOMBSTONE) {
-                remove(c.path());
+            switch (changes.get(i)) {
+                case Change.Created c
+                when c.node().kind() == NodeKind.TOMBSTONE ->
+                    add(c.path(), c.node(), expired ? LockDelay.ms(c.path()) : 0, nowTicks);
+                case Change.AclChanged c
+                when c.node().kind() == NodeKind.TOMBSTONE -> add(c.path(), c.node(), LockDelay.ms(c.path()), nowTicks);
+                case Change.Deleted c when c.was().kind() == NodeKind.TOMBSTONE -> remove(c.path());
+                case Change.OfNode _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> {}
             }
         }
     }

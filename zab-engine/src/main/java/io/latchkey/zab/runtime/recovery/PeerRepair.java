@@ -73,7 +73,7 @@ public final class PeerRepair extends StartupExchange {
         String first = Zxid.toString(zxids.get(0));
         return zxids.size() == 1
                 ? "proposal " + first
-                : zxids.size() + " proposals, " + first + " to " + Zxid.toString(zxids.get(zxids.size() - 1));
+                : zxids.size() + " proposals, " + first + " to " + Zxid.toString(zxids.getLast());
     }
 
     public List<Proposal> found() {

@@ -1,9 +1,6 @@
 package io.latchkey.zab.runtime.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.latchkey.zab.core.Message;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;

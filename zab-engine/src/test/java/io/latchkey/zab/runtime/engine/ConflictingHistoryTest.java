@@ -6,7 +6,6 @@ import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
@@ -17,9 +16,7 @@ import io.latchkey.zab.storage.ServerIdentity;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -124,8 +121,7 @@ class ConflictingHistoryTest {
 
     private long commitWithoutServer3() {
         ensemble.start();
-        Waiting.until(
-                () -> ensemble.disk(3).identities().identity().cluster() != 0);
+        Waiting.until(() -> ensemble.disk(3).identities().identity().cluster() != 0);
         ensemble.kill(3);
         long zxid = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/kept", ""))
                 .zxid();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.runtime.EngineConfig;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Ticker;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.peers.PeerCodec;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.storage.DiskConfig;

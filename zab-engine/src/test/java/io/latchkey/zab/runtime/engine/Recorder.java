@@ -147,16 +147,14 @@ public final class Recorder implements Subscriber {
         lock.lock();
         try {
             long left = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-            while (batches.isEmpty() || !condition.test(batches.get(batches.size() - 1))) {
+            while (batches.isEmpty() || !condition.test(batches.getLast())) {
                 if (left <= 0) {
                     throw new AssertionError("timed out; the last batch is "
-                            + (batches.isEmpty()
-                                    ? "none"
-                                    : batches.get(batches.size() - 1).state()));
+                            + (batches.isEmpty() ? "none" : batches.getLast().state()));
                 }
                 left = arrival.awaitNanos(left);
             }
-            return batches.get(batches.size() - 1);
+            return batches.getLast();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         } finally {
@@ -167,7 +165,7 @@ public final class Recorder implements Subscriber {
     public DataTree tree() {
         lock.lock();
         try {
-            return batches.get(batches.size() - 1).tree();
+            return batches.getLast().tree();
         } finally {
             lock.unlock();
         }

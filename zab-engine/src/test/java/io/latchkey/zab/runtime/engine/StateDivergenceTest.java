@@ -106,7 +106,7 @@ class StateDivergenceTest {
             single.request(Requests.create("/a", "x"));
         }
         DurableState disk = storage.disk.recover();
-        long last = disk.log().get(disk.log().size() - 1).zxid();
+        long last = disk.log().getLast().zxid();
         storage.disk.snapshots().write(last, out -> TreeFormat.write(divergentTree(last), out));
         storage.disk.close();
         try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage)) {

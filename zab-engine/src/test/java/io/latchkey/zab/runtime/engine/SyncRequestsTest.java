@@ -81,7 +81,7 @@ class SyncRequestsTest {
         ensemble.start(follower);
         ensemble.member(follower).recorder().awaitServing();
         Recorder.await(sync(ensemble.member(follower)));
-        assertThat(requests.get(requests.size() - 1)).isNotEqualTo(requests.get(0));
+        assertThat(requests.getLast()).isNotEqualTo(requests.get(0));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.latchkey.zab.runtime.recovery;
 
 import io.latchkey.zab.core.Proposal;
-import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import java.util.Collection;
