@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class MinHoldTest {
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final LockOptions HOURLY = AcquireOptions.waitForever().withMinHold(HOUR);
+    private static final AcquireOptions HOURLY = AcquireOptions.waitForever().withMinHold(HOUR);
 
     private final AtomicLong clockOffsetMs = new AtomicLong();
     private final ClientTestBed bench =
@@ -36,6 +36,16 @@ class MinHoldTest {
     private LockClient stock() {
         return bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
                 .stockProtocol(true));
+    }
+
+    @Test
+    void semaphores_and_multi_locks_reject_a_minimum_hold() {
+        LockClient client = bench.direct();
+
+        assertThatThrownBy(() -> client.semaphore("seats", 1).acquireAsync(HOURLY))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> client.all("a", "b").acquireAsync(HOURLY))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

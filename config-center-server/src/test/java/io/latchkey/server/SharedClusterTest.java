@@ -8,7 +8,6 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
@@ -59,7 +58,8 @@ class SharedClusterTest {
     private static final int HTTP_CONNECTIONS_MAX = 48;
     private static final int ATTEMPTS_MAX = 10_000;
     private static final String LEASE = "{\"ttlMs\":40000}";
-    private static final LockOptions ONCE = AcquireOptions.within(Duration.ZERO).withMinHold(Duration.ofDays(1));
+    private static final AcquireOptions ONCE =
+            AcquireOptions.within(Duration.ZERO).withMinHold(Duration.ofDays(1));
 
     private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final ApiUser admin = new ApiUser(nodes, "admin");

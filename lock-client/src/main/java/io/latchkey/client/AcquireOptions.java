@@ -1,5 +1,6 @@
 package io.latchkey.client;
 
+import io.latchkey.protocol.MinHoldRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockDelay the {@link #withLockDelay lock-delay}, or zero for none
  * @param revocable whether other clients can {@link #withRevocable request a release}
  * @param victim whether the request {@link #withFailOnDeadlock fails on a deadlock}
+ * @param minHold the {@link #withMinHold minimum hold}, or zero for none
  */
 public record AcquireOptions(
         @Nullable Duration waitAtMost,
@@ -19,10 +21,13 @@ public record AcquireOptions(
         @Nullable Duration maxHold,
         Duration lockDelay,
         boolean revocable,
-        boolean victim) {
+        boolean victim,
+        Duration minHold)
+        implements LockOptions {
     private static final int OWNER_CHARACTERS_MAX = 1024;
     private static final Duration MAX_HOLD_MAX = Duration.ofDays(3650);
     private static final Duration LOCK_DELAY_MAX = Duration.ofSeconds(60);
+    private static final Duration MIN_HOLD_MAX = Duration.ofMillis(MinHoldRequest.MS_MAX);
 
     public AcquireOptions {
         if (waitAtMost != null && waitAtMost.isNegative()) {
@@ -39,26 +44,30 @@ public record AcquireOptions(
             throw new IllegalArgumentException(
                     "the lock-delay must be between 0 and " + LOCK_DELAY_MAX + ", but is " + lockDelay);
         }
+        if (minHold.isNegative() || minHold.compareTo(MIN_HOLD_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "the minimum hold must be between 0 and " + MIN_HOLD_MAX.toDays() + " days, but is " + minHold);
+        }
     }
 
     /** Returns options that wait indefinitely. */
     public static AcquireOptions waitForever() {
-        return new AcquireOptions(null, null, null, Duration.ZERO, false, false);
+        return new AcquireOptions(null, null, null, Duration.ZERO, false, false, Duration.ZERO);
     }
 
     /** Returns options with a wait timeout. */
     public static AcquireOptions within(Duration waitAtMost) {
-        return new AcquireOptions(waitAtMost, null, null, Duration.ZERO, false, false);
+        return new AcquireOptions(waitAtMost, null, null, Duration.ZERO, false, false, Duration.ZERO);
     }
 
     /** Returns a copy with the given wait timeout, or with no timeout if it is null. */
     public AcquireOptions withWaitAtMost(@Nullable Duration longest) {
-        return new AcquireOptions(longest, ownerInfo, maxHold, lockDelay, revocable, victim);
+        return new AcquireOptions(longest, ownerInfo, maxHold, lockDelay, revocable, victim, minHold);
     }
 
     /** Returns a copy with the given owner description. */
     public AcquireOptions withOwnerInfo(String info) {
-        return new AcquireOptions(waitAtMost, info, maxHold, lockDelay, revocable, victim);
+        return new AcquireOptions(waitAtMost, info, maxHold, lockDelay, revocable, victim, minHold);
     }
 
     /**
@@ -69,22 +78,22 @@ public record AcquireOptions(
      * @param longest a positive duration of at most 3650 days
      */
     public AcquireOptions withMaxHold(Duration longest) {
-        return new AcquireOptions(waitAtMost, ownerInfo, longest, lockDelay, revocable, victim);
+        return new AcquireOptions(waitAtMost, ownerInfo, longest, lockDelay, revocable, victim, minHold);
     }
 
     /**
-     * Returns these options with a minimum hold: the lock is not granted again until this long after its grant, even if
+     * Returns a copy with a minimum hold: the lock is not granted again until this long after its grant, even if
      * it is released, the client is closed or the session expires. Use it to run a scheduled job once per tick. A
      * release does not wait for the minimum hold, and a forced release ends it.
      *
      * <p>The servers enforce it for all clients with the leader's wall clock, so a leader change or restart does not
-     * extend it. Acquisition takes one more round trip, which the wait timeout does not limit. With ZooKeeper, or below
-     * feature level 6, it fails with {@link MinHoldUnsupportedException}.
+     * extend it. Acquisition takes one more round trip, which the wait timeout does not limit. With ZooKeeper, it fails
+     * with {@link MinHoldUnsupportedException}. Semaphores and multi-locks do not support it.
      *
      * @param shortest at most 3650 days, rounded up to milliseconds, or zero for none
      */
-    public LockOptions withMinHold(Duration shortest) {
-        return new LockOptions(this, shortest);
+    public AcquireOptions withMinHold(Duration shortest) {
+        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, revocable, victim, shortest);
     }
 
     /**
@@ -102,7 +111,7 @@ public record AcquireOptions(
      * @param pause at most 60 seconds, rounded up to milliseconds
      */
     public AcquireOptions withLockDelay(Duration pause) {
-        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, pause, revocable, victim);
+        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, pause, revocable, victim, minHold);
     }
 
     /**
@@ -111,7 +120,7 @@ public record AcquireOptions(
      * with write permission on the queue entry can make the request.
      */
     public AcquireOptions withRevocable(boolean mayBeAskedBack) {
-        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, mayBeAskedBack, victim);
+        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, mayBeAskedBack, victim, minHold);
     }
 
     /**
@@ -120,6 +129,6 @@ public record AcquireOptions(
      * several requests in the cycle allow this, only the newest one fails. Has no effect on ZooKeeper servers.
      */
     public AcquireOptions withFailOnDeadlock(boolean fails) {
-        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, revocable, fails);
+        return new AcquireOptions(waitAtMost, ownerInfo, maxHold, lockDelay, revocable, fails, minHold);
     }
 }

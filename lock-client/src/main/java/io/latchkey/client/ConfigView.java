@@ -1,12 +1,12 @@
 package io.latchkey.client;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +44,16 @@ public interface ConfigView extends AutoCloseable {
     State state();
 
     /** Returns why the view is {@link State#STALE} or cannot complete its initial load, and otherwise empty. */
-    default Optional<StaleCause> staleCause() {
-        return Optional.empty();
-    }
+    Optional<StaleCause> staleCause();
 
     /**
      * Returns the time of the local snapshot in use, or empty once a server has sent values. While a snapshot is in
      * use, {@link #state} is {@link State#STALE}. See {@link ClientOptions.Builder#snapshotDir}.
      */
-    default Optional<Instant> snapshotTime() {
-        return Optional.empty();
-    }
+    Optional<Instant> snapshotTime();
 
     /** Returns the sorted keys whose values come from the {@link ClientOptions.Builder#failoverFile failover file}. */
-    default Set<String> overridden() {
-        return Set.of();
-    }
+    Set<String> overridden();
 
     /**
      * Blocks until the initial load completes. If no server responds in time and the client has a {@link
@@ -79,9 +73,7 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param interval the wait fails after one such interval without progress
      */
-    default ConfigView readyUnlessStalled(Duration interval) throws InterruptedException {
-        return ready(interval);
-    }
+    ConfigView readyUnlessStalled(Duration interval) throws InterruptedException;
 
     /** Returns a {@code CompletionStage} that completes on the client's executor after the initial load. */
     CompletionStage<Void> readyAsync();
@@ -102,9 +94,7 @@ public interface ConfigView extends AutoCloseable {
     Optional<ConfigEntry> entry(String key);
 
     /** Returns a key's raw bytes as published, or empty if the key does not exist. */
-    default Optional<byte[]> getBytes(String key) {
-        return get(key).map(text -> text.getBytes(StandardCharsets.UTF_8));
-    }
+    Optional<byte[]> getBytes(String key);
 
     /**
      * Returns a consistent copy of all text values, sorted by key. Values that are not text, such as files in ISO
@@ -113,9 +103,7 @@ public interface ConfigView extends AutoCloseable {
     Map<String, String> snapshot();
 
     /** Returns a sorted copy of all keys, including keys whose values are not text. */
-    default Set<String> keys() {
-        return snapshot().keySet();
-    }
+    Set<String> keys();
 
     /**
      * Returns a key's value converted to {@code type}. For a handle that keeps the last valid value, use {@link
@@ -180,9 +168,7 @@ public interface ConfigView extends AutoCloseable {
     }
 
     /** Returns a comma-separated value as a list, converting each element like {@link #get(String, Class, Object)}. */
-    default <E> List<E> getList(String key, Class<E> type, List<E> fallback) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support lists");
-    }
+    <E> List<E> getList(String key, Class<E> type, List<E> fallback);
 
     /**
      * Returns a live handle to a key's value, converted like {@link #get(String, Class, Object)}. If an invalid value
@@ -206,9 +192,7 @@ public interface ConfigView extends AutoCloseable {
      * @throws IllegalArgumentException if the key has another extension
      * @throws IllegalStateException if SnakeYAML is required and not on the class path
      */
-    default ConfigDocument value(String key) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support documents");
-    }
+    ConfigDocument value(String key);
 
     /**
      * Binds the keys under a prefix to a live record. The record is replaced atomically, including when one release
@@ -237,9 +221,7 @@ public interface ConfigView extends AutoCloseable {
      * @throws ConfigFormatException if the current values cannot be bound
      * @throws IllegalArgumentException if the record has a component of an unsupported type
      */
-    default <T> ConfigValue<T> bind(String prefix, Class<T> type) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support record binding");
-    }
+    <T> ConfigValue<T> bind(String prefix, Class<T> type);
 
     /**
      * Reports that the application rejects the current value of a key and continues with another value. Non-blocking.
@@ -248,26 +230,28 @@ public interface ConfigView extends AutoCloseable {
      * #markUnread} replaces it. Values that cannot be converted, and changes for which a listener throws, are reported
      * automatically.
      *
-     * @param reason shown to publishers, so it must not contain the value; use {@link WhyUnused#because} to report
-     *     {@code overridden} or {@code restart} instead of {@code refused}
+     * @param reason shown to publishers, so it must not contain the value
      */
     default void refuse(String key, String reason) {
-        // Only views with delivery reporting have a status.
+        refuse(key, WhyUnused.REFUSED.because(reason));
     }
+
+    /**
+     * Like {@link #refuse(String, String)}, but the kind of the reason determines the delivery status: {@code refused},
+     * {@code overridden} or {@code restart}.
+     */
+    void refuse(String key, UnusedReason reason);
 
     /**
      * Reports that the application has the current value of a key, but may still use something built from the previous
      * value. The delivery status is {@code unconfirmed}: {@code latchkey put --wait} succeeds with a warning, and fails
      * with {@code --strict}. Call {@link #accept} to confirm the value.
      *
-     * <p>Non-blocking. Replaces an earlier report, and lasts as long as one from {@link #refuse}. Servers that predate
-     * this status report {@code applied}.
+     * <p>Non-blocking. Replaces an earlier report, and lasts as long as one from {@link #refuse}.
      *
      * @param reason shown to publishers, so it must not contain the value
      */
-    default void markUnconfirmed(String key, String reason) {
-        // Only views with delivery reporting have a status.
-    }
+    void markUnconfirmed(String key, String reason);
 
     /**
      * Warns publishers that the application has never read the given key, which usually indicates a typo. The delivery
@@ -277,39 +261,32 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param reason shown to publishers, so it must not contain the value
      */
-    default void markUnread(String key, String reason) {
-        // Only views with delivery reporting have a status.
-    }
+    void markUnread(String key, String reason);
 
     /**
      * Withdraws a report made with {@link #refuse}, {@link #markUnconfirmed} or {@link #markUnread}. Non-blocking and
      * idempotent.
      */
-    default void accept(String key) {
-        // Only views with delivery reporting have a status.
-    }
+    void accept(String key);
 
     /** Returns the zxid of the last transaction that this view reflects, or 0 if it is unknown. */
-    default long zxid() {
-        return 0;
-    }
+    long zxid();
 
-    /**
-     * Returns the keys whose current values are not in use, with the reasons. {@link WhyUnused#of} classifies a reason.
-     */
+    /** Returns the keys whose current values are not in use, with the reasons. */
+    Map<String, UnusedReason> unused();
+
+    /** Like {@link #unused}, with only the text of each reason. */
     default Map<String, String> refused() {
-        return Map.of();
+        Map<String, String> texts = new TreeMap<>();
+        unused().forEach((key, reason) -> texts.put(key, reason.text()));
+        return texts;
     }
 
     /** Returns the keys whose current values come from a gray release or a rollout. Omits keys that one has deleted. */
-    default Set<String> grayKeys() {
-        return Set.of();
-    }
+    Set<String> grayKeys();
 
     /** Returns whether a gray release or a rollout currently sets or deletes any key for this instance. */
-    default boolean hasGrayChanges() {
-        return !grayKeys().isEmpty();
-    }
+    boolean hasGrayChanges();
 
     /**
      * Reports that the application has become unhealthy, which rolls back a rollout that has selected this instance.
@@ -320,9 +297,7 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param reason shown to publishers, so it must not contain a value
      */
-    default void reportUnhealthy(String reason) {
-        // Only views with delivery reporting have a status.
-    }
+    void reportUnhealthy(String reason);
 
     /**
      * Reports that the instance is out of service, for example since an earlier rollout. Until {@link #reportReady}, its
@@ -330,14 +305,10 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param reason shown to publishers, so it must not contain a value
      */
-    default void reportNotReady(String reason) {
-        // Only views with delivery reporting have a status.
-    }
+    void reportNotReady(String reason);
 
     /** Withdraws a report made with {@link #reportNotReady}. Non-blocking and idempotent. */
-    default void reportReady() {
-        // Only views with delivery reporting have a status.
-    }
+    void reportReady();
 
     /**
      * Reads from a server the value that instances outside a gray release have. Placeholders are not resolved.
@@ -345,14 +316,10 @@ public interface ConfigView extends AutoCloseable {
      * @return a CompletionStage with the text, which is empty if the key does not exist or is not text. It fails with
      *     {@link ServiceUnavailableException} if the read is denied or exceeds the request timeout
      */
-    default CompletionStage<Optional<String>> readPublished(String key) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support gray releases");
-    }
+    CompletionStage<Optional<String>> readPublished(String key);
 
     /** Returns the keys reported with {@link #markUnconfirmed}, with the reasons. */
-    default Map<String, String> unconfirmed() {
-        return Map.of();
-    }
+    Map<String, String> unconfirmed();
 
     /**
      * Registers a listener for changes after the initial load. Changes arrive in order, but rapid changes to one key

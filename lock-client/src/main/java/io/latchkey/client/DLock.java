@@ -60,13 +60,9 @@ public interface DLock {
      */
     Optional<LockLease> tryAcquire(AcquireOptions options) throws InterruptedException;
 
-    /**
-     * Like {@link #tryAcquire(AcquireOptions)}, with a {@link AcquireOptions#withMinHold minimum hold}.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not support an option
-     */
+    /** Same as {@link #tryAcquire(AcquireOptions)}. */
     default Optional<LockLease> tryAcquire(LockOptions options) throws InterruptedException {
-        return tryAcquire(baseOnly(options));
+        return tryAcquire((AcquireOptions) options);
     }
 
     /**
@@ -89,22 +85,6 @@ public interface DLock {
      */
     CompletionStage<LockLease> acquireAsync(AcquireOptions options);
 
-    /**
-     * Like {@link #acquireAsync(AcquireOptions)}, with a {@link AcquireOptions#withMinHold minimum hold}.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not support an option
-     */
-    default CompletionStage<LockLease> acquireAsync(LockOptions options) {
-        return acquireAsync(baseOnly(options));
-    }
-
-    private AcquireOptions baseOnly(LockOptions options) {
-        if (!options.minHold().isZero()) {
-            throw new UnsupportedOperationException(getClass() + " does not support a minimum hold");
-        }
-        return options.base();
-    }
-
     /** Reads the holders and waiters from the connected server. The result can be stale. */
     CompletionStage<LockInfo> inspectAsync();
 
@@ -119,9 +99,7 @@ public interface DLock {
      * Returns the first holder, or empty if the lock is free. Like {@link #inspectAsync}, but does not read the entries
      * of the waiters.
      */
-    default CompletionStage<Optional<LockInfo.Entry>> holderAsync() {
-        return inspectAsync().thenApply(LockInfo::holder);
-    }
+    CompletionStage<Optional<LockInfo.Entry>> holderAsync();
 
     /**
      * Requests that the holder release the lock; see {@link AcquireOptions#withRevocable}. The holder decides whether
@@ -156,23 +134,16 @@ public interface DLock {
      *
      * <p>Returns false once the lock is lost. The thread can then skip {@code unlock()}: its next {@code lock()}
      * acquires the lock again.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default boolean isHeldByCurrentThread() {
-        throw new UnsupportedOperationException(getClass() + " does not track the holding thread");
-    }
+    boolean isHeldByCurrentThread();
 
     /**
      * Shares the current thread's hold if it {@link #isHeldByCurrentThread has one}. Does not contact a server.
      *
      * @return another lease on the same hold, or empty if the thread must acquire the lock
      * @throws LeaseLostException if the thread's hold was lost
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default Optional<LockLease> reenterIfHeldByCurrentThread() {
-        throw new UnsupportedOperationException(getClass() + " does not track the holding thread");
-    }
+    Optional<LockLease> reenterIfHeldByCurrentThread();
 
     /**
      * Declares that the current thread holds this lock through the lease, so that {@link #asLock} reenters it instead of
@@ -180,20 +151,13 @@ public interface DLock {
      *
      * @return detaches the lease without releasing it; any thread can close it
      * @throws IllegalArgumentException if the lease belongs to another lock or client
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default Registration attachToCurrentThread(LockLease lease) {
-        throw new UnsupportedOperationException(getClass() + " does not track the holding thread");
-    }
+    Registration attachToCurrentThread(LockLease lease);
 
     /**
      * Returns the same lock with acquisition methods that retry, at the end of the queue, when no server responds or
      * the session expires. Retries continue until the wait elapses, or for {@link ClientOptions#requestTimeout} if
      * that is longer. Authentication failures, missing permissions and a closed client are not retried.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default DLock throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
-    }
+    DLock throughOutages();
 }

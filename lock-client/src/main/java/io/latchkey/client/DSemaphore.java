@@ -71,7 +71,8 @@ public interface DSemaphore {
      * Acquires permits without blocking. Cancelling the returned future removes the request from the queue and releases
      * permits that were granted concurrently.
      *
-     * @param options the wait and hold options; lock-delay, revocation and failing on a deadlock are not supported
+     * @param options the wait and hold options; lock-delay, minimum hold, revocation and failing on a deadlock are not
+     *     supported
      * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link
      *     LockUnavailableException}, or with {@link java.util.concurrent.TimeoutException} if the wait elapses.
      * @throws IllegalArgumentException if an option is not supported by semaphores
@@ -122,10 +123,6 @@ public interface DSemaphore {
     /**
      * Returns the same semaphore with acquisition methods that retry through outages, like {@link
      * DLock#throughOutages}.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default DSemaphore throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
-    }
+    DSemaphore throughOutages();
 }

@@ -3,7 +3,6 @@ package io.latchkey.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -93,11 +92,8 @@ public interface LeaderElection extends AutoCloseable {
      *
      * @return a {@code CompletionStage} that completes immediately if this candidate does not lead, otherwise like
      *     {@link Leadership#resign}
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default CompletionStage<Void> closeAsync() {
-        throw new UnsupportedOperationException(getClass() + " does not support closeAsync");
-    }
+    CompletionStage<Void> closeAsync();
 
     /**
      * Returns a new candidate in the same election with another stop timeout: how long a leader that steps down waits
@@ -105,58 +101,37 @@ public interface LeaderElection extends AutoCloseable {
      *
      * @param timeout zero or positive; the default is {@link #DEFAULT_STOP_TIMEOUT}
      * @throws IllegalArgumentException if the timeout is negative
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default LeaderElection withStopTimeout(Duration timeout) {
-        throw new UnsupportedOperationException(getClass() + " does not support a stop timeout");
-    }
+    LeaderElection withStopTimeout(Duration timeout);
 
     /**
      * Returns a new candidate in the same election whose {@link #campaign} retries through outages, like
      * {@link DLock#throughOutages}.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default LeaderElection throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
-    }
+    LeaderElection throughOutages();
 
     /**
      * Returns a new candidate in the same election with a participant ID, such as its address. Other clients see the ID
      * in {@link #participants} and as {@link LeaderInfo#owner}.
      *
      * @param id at most 1,024 characters; the default is {@link ClientOptions#owner}
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default LeaderElection withParticipantId(String id) {
-        throw new UnsupportedOperationException(getClass() + " does not support participant IDs");
-    }
+    LeaderElection withParticipantId(String id);
 
-    /**
-     * Returns the participant ID of this candidate.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
-     */
-    default String participantId() {
-        throw new UnsupportedOperationException(getClass() + " does not support participant IDs");
-    }
+    /** Returns the participant ID of this candidate. */
+    String participantId();
 
     /**
      * Reads the first 1,000 candidates in FIFO order, starting with the leader, with a linearizable read. Blocks, so it
      * must not be called on the client's event loop. The caller need not campaign.
      *
      * @throws ServiceUnavailableException if no server responds in time
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default List<Participant> participants() throws InterruptedException {
-        throw new UnsupportedOperationException(getClass() + " does not list its participants");
-    }
+    List<Participant> participants() throws InterruptedException;
 
     /**
      * Returns a {@code CompletionStage} that completes when this candidate is closed, or when closing the client has
-     * ended its {@link #join}. By default, it never completes for a third-party implementation.
+     * ended its {@link #join}.
      */
-    default CompletionStage<Void> closed() {
-        return new CompletableFuture<>();
-    }
+    CompletionStage<Void> closed();
 }

@@ -1,6 +1,5 @@
 package io.latchkey.client;
 
-import io.latchkey.client.internal.lock.ReleaseWait;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -85,9 +84,7 @@ public interface LockLease extends AutoCloseable {
      *     {@link ServiceUnavailableException} if the servers reject the change or the client is closed.
      * @throws IllegalStateException if the lock was acquired without a minimum hold
      */
-    default CompletionStage<Boolean> changeHoldAsync(Duration minHold, Duration maxHold) {
-        throw new IllegalStateException(this + " was acquired without a minimum hold");
-    }
+    CompletionStage<Boolean> changeHoldAsync(Duration minHold, Duration maxHold);
 
     /**
      * Releases the lock without blocking. The lease is invalid immediately, and the client retries until a server
@@ -109,9 +106,7 @@ public interface LockLease extends AutoCloseable {
      *     anyway, and the client keeps retrying in the background
      * @throws IllegalStateException if called on the client's event loop
      */
-    default boolean release() {
-        return ReleaseWait.await(releaseAsync().toCompletableFuture(), ReleaseWait.DEFAULT_TIMEOUT, this);
-    }
+    boolean release();
 
     /** Releases the lock without waiting for confirmation. Non-blocking and idempotent; never throws. */
     @Override

@@ -4,7 +4,7 @@ import java.io.Serial;
 
 /**
  * Thrown when the servers cannot enforce a {@link AcquireOptions#withMinHold minimum hold}, because they run ZooKeeper
- * or are below feature level 6. Nothing is held.
+ * or the client uses {@link ClientOptions.Builder#stockProtocol}. Nothing is held.
  */
 public final class MinHoldUnsupportedException extends LockUnavailableException {
     @Serial

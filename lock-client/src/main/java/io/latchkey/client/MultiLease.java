@@ -1,6 +1,5 @@
 package io.latchkey.client;
 
-import io.latchkey.client.internal.lock.ReleaseWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -70,9 +69,7 @@ public interface MultiLease extends AutoCloseable {
      *
      * @return true if all locks were held until now
      */
-    default boolean release() {
-        return ReleaseWait.await(releaseAsync().toCompletableFuture(), ReleaseWait.DEFAULT_TIMEOUT, this);
-    }
+    boolean release();
 
     /** Releases all locks without waiting for confirmation. Non-blocking and idempotent; never throws. */
     @Override

@@ -51,7 +51,8 @@ public interface MultiLock {
     /**
      * Acquires all locks without blocking, like {@link DLock#acquireAsync}.
      *
-     * @param options the options for each lock, which must not be {@link AcquireOptions#withRevocable revocable}
+     * @param options the options for each lock, which must not be {@link AcquireOptions#withRevocable revocable} or
+     *     have a {@link AcquireOptions#withMinHold minimum hold}
      * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link
      *     LockUnavailableException}, or with {@link java.util.concurrent.TimeoutException} if the wait elapses.
      */
@@ -59,10 +60,6 @@ public interface MultiLock {
 
     /**
      * Returns the same locks with acquisition methods that retry through outages, like {@link DLock#throughOutages}.
-     *
-     * @throws UnsupportedOperationException if a third-party implementation does not override this method
      */
-    default MultiLock throughOutages() {
-        throw new UnsupportedOperationException(getClass() + " does not support throughOutages");
-    }
+    MultiLock throughOutages();
 }

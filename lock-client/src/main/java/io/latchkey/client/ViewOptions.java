@@ -11,12 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ViewOptions(
         boolean lastGood, boolean placeholders, @Nullable ConfigCipher cipher) {
-    private static final ViewOptions DEFAULTS = new ViewOptions(false, false);
-
-    /** Creates options that use the client's cipher. */
-    public ViewOptions(boolean lastGood, boolean placeholders) {
-        this(lastGood, placeholders, null);
-    }
+    private static final ViewOptions DEFAULTS = new ViewOptions(false, false, null);
 
     /**
      * Returns the options of {@link ConfigClient#view(String)}: getters throw on invalid values, placeholders are not

@@ -1,35 +1,21 @@
 package io.latchkey.client;
 
-/**
- * Why an application does not use a published value. Servers derive it from the prefix of the reason passed to {@link
- * ConfigView#refuse}.
- */
+import io.latchkey.protocol.DeliveryRemark;
+
+/** Why an application does not use a published value. See {@link ConfigView#refuse(String, UnusedReason)}. */
 public enum WhyUnused {
     /** The value is invalid; a different value must be published. */
-    REFUSED("", ""),
+    REFUSED,
     /** Another configuration source takes precedence. */
-    OVERRIDDEN("overridden by ", ""),
+    OVERRIDDEN,
     /** The value takes effect after a restart. */
-    RESTART("needs a restart", ": ");
+    RESTART;
 
-    private final String beginning;
-    private final String joint;
-
-    WhyUnused(String beginning, String joint) {
-        this.beginning = beginning;
-        this.joint = joint;
-    }
-
-    /** Returns the reason to pass to {@link ConfigView#refuse}, for example {@code overridden by the command line}. */
-    public String because(String reason) {
-        return beginning + joint + reason;
-    }
-
-    /** Classifies a reason. A reason without a known prefix is {@link #REFUSED}. */
-    public static WhyUnused of(String reason) {
-        if (reason.startsWith(OVERRIDDEN.beginning)) {
-            return OVERRIDDEN;
-        }
-        return reason.startsWith(RESTART.beginning) ? RESTART : REFUSED;
+    /**
+     * Returns a reason of this kind. For example, {@code OVERRIDDEN.because("the command line")} has the text {@code
+     * overridden by the command line}.
+     */
+    public UnusedReason because(String cause) {
+        return new UnusedReason(this, DeliveryRemark.Kind.valueOf(name()).describe(cause));
     }
 }

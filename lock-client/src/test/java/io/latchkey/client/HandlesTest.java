@@ -194,6 +194,7 @@ class HandlesTest extends ClientTestBase {
                 .withFailOnDeadlock(true)
                 .withOwnerInfo("me");
         assertThat(all)
-                .isEqualTo(new AcquireOptions(LONG, "me", Duration.ofNanos(1), Duration.ofSeconds(60), true, true));
+                .isEqualTo(new AcquireOptions(
+                        LONG, "me", Duration.ofNanos(1), Duration.ofSeconds(60), true, true, Duration.ZERO));
     }
 }

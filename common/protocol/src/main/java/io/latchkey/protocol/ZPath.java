@@ -19,10 +19,6 @@ public final class ZPath {
     /** Write rules store metadata for a path under another path, so the tree accepts deeper paths than requests may. */
     public static final int STORED_DEPTH_MAX = 2 * DEPTH_MAX;
 
-    /** @deprecated the length of stored paths is no longer limited */
-    @Deprecated
-    public static final int STORED_LENGTH_MAX = 2 * LENGTH_MAX;
-
     private ZPath() {}
 
     public static boolean isValid(String path) {

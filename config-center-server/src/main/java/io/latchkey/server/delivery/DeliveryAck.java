@@ -20,7 +20,7 @@ public record DeliveryAck(
         long sinceMs,
         long zxid,
         long tookMicros,
-        List<RejectedValue> refused,
+        List<DeliveryRemark> refused,
         long incompleteUpTo) {
     /** Clients truncate their reports to this many entries, and drop warnings first. */
     private static final int ENTRIES_MAX = 100;
@@ -30,26 +30,25 @@ public record DeliveryAck(
     }
 
     public DeliveryAck(
-            SubscriberPresence presence, long sinceMs, long zxid, long tookMicros, List<RejectedValue> refused) {
+            SubscriberPresence presence, long sinceMs, long zxid, long tookMicros, List<DeliveryRemark> refused) {
         this(presence, sinceMs, zxid, tookMicros, refused, 0);
     }
 
     /** Returns whether the client may have omitted entries that affect its status. */
     boolean isFull() {
-        return refused.size() >= ENTRIES_MAX && refused.stream().noneMatch(RejectedValue::isWarning);
+        return refused.size() >= ENTRIES_MAX && refused.stream().noneMatch(DeliveryRemark::isWarning);
     }
 
     /** Returns whether that includes gray values, which clients drop last. */
     public boolean isFullOfGrayValues() {
-        return isFull() && refused.stream().allMatch(RejectedValue::isGray);
+        return isFull() && refused.stream().allMatch(DeliveryRemark::isGray);
     }
 
     /** Returns the first of the keys whose loss keeps a connected client from receiving values. */
     public List<String> lostKeys() {
         return refused.stream()
-                .filter(each -> presence == SubscriberPresence.CONNECTED
-                        && DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.LOST)
-                .map(RejectedValue::key)
+                .filter(each -> presence == SubscriberPresence.CONNECTED && each.kind() == DeliveryRemark.Kind.LOST)
+                .map(DeliveryRemark::key)
                 .toList();
     }
 

@@ -33,7 +33,7 @@ public final class DeliveryGossip implements PeerGossip {
     private final Map<Integer, Map<ConfigSubscriber.Id, SubscriberIdentity>> announced = new HashMap<>();
 
     /** By peer: the entries that do not fit in its next acknowledgment. */
-    private final Map<Integer, List<RejectedValue>> overflow = new HashMap<>();
+    private final Map<Integer, List<DeliveryRemark>> overflow = new HashMap<>();
 
     private record SentCounts(long link, long revision, Map<String, Integer> counts) {}
 
@@ -155,7 +155,7 @@ public final class DeliveryGossip implements PeerGossip {
     }
 
     /** The wire format of subscriber gossip. */
-    record DeliveryGossipCodec(ByteBuffer in, List<RejectedValue> overflow) {
+    record DeliveryGossipCodec(ByteBuffer in, List<DeliveryRemark> overflow) {
         /** Resets the sender's state, discarding everything it sent before. */
         static final byte RESET = 1;
 
@@ -255,7 +255,7 @@ public final class DeliveryGossip implements PeerGossip {
             int count = 0;
             int overflowBytes = 0;
             boolean complete = true;
-            for (RejectedValue each : receipt.refused().stream()
+            for (DeliveryRemark each : receipt.refused().stream()
                     .sorted(Comparator.comparingInt(DeliveryGossipCodec::rank))
                     .toList()) {
                 Buffer one = entry(Buffer.buffer(), each, REASON_CHARACTERS_MAX);
@@ -279,30 +279,26 @@ public final class DeliveryGossip implements PeerGossip {
                     .appendBuffer(refused);
         }
 
-        private static Buffer entry(Buffer out, RejectedValue entry, int reasonCharactersMax) {
+        private static Buffer entry(Buffer out, DeliveryRemark entry, int reasonCharactersMax) {
             text(out, entry.key());
-            out.appendInt(entry.version());
-            text(
-                    out,
-                    entry.reason()
-                            .substring(
-                                    0,
-                                    Math.min(reasonCharactersMax, entry.reason().length())));
+            out.appendInt(entry.encodedVersion());
+            String reason = entry.encodedReason();
+            text(out, reason.substring(0, Math.min(reasonCharactersMax, reason.length())));
             return out;
         }
 
-        private RejectedValue entry() {
-            return new RejectedValue(text(), in.getInt(), text());
+        private DeliveryRemark entry() {
+            return DeliveryRemark.decode(text(), in.getInt(), text());
         }
 
-        /** An older server skips the overflow, so the entries that stop a rollout or fail a wait come first. */
-        private static int rank(RejectedValue entry) {
-            DeliveryRemark remark = DeliveryRemark.of(entry.version(), entry.reason());
-            if (remark == DeliveryRemark.RECYCLED || remark == DeliveryRemark.LOST) {
-                return 1;
-            }
-            boolean refusal = remark == null && entry.state() == DeliveryState.REFUSED;
-            return entry.isWarning() ? 4 : (entry.isGray() ? 0 : 2) + (refusal ? 0 : 1);
+        /** The overflow has shorter reasons, so the entries that stop a rollout or fail a wait come first. */
+        private static int rank(DeliveryRemark entry) {
+            return switch (entry.kind()) {
+                case REFUSED -> entry.isGray() ? 0 : 2;
+                case RESTART, OVERRIDDEN, UNCONFIRMED -> entry.isGray() ? 1 : 3;
+                case RECYCLED, LOST -> 1;
+                case UNREAD -> 4;
+            };
         }
 
         private static void text(Buffer out, String text) {
@@ -316,7 +312,7 @@ public final class DeliveryGossip implements PeerGossip {
                 byte[] piece,
                 DeliveryTable table,
                 Map<ConfigSubscriber.Id, SubscriberIdentity> announced,
-                List<RejectedValue> overflow) {
+                List<DeliveryRemark> overflow) {
             try {
                 new DeliveryGossipCodec(ByteBuffer.wrap(piece), overflow).read(peer, table, announced);
             } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -365,7 +361,7 @@ public final class DeliveryGossip implements PeerGossip {
             long since = in.getLong();
             long zxid = in.getLong();
             long took = in.getLong();
-            List<RejectedValue> refused = new ArrayList<>();
+            List<DeliveryRemark> refused = new ArrayList<>();
             for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
                 refused.add(entry());
             }

@@ -36,10 +36,10 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             SubscriberEntry known,
             DeliveryState state,
             long sinceMs,
-            List<RejectedValue> refused,
-            List<RejectedValue> others,
-            List<RejectedValue> unconfirmed,
-            List<RejectedValue> unread,
+            List<DeliveryRemark> refused,
+            List<DeliveryRemark> others,
+            List<DeliveryRemark> unconfirmed,
+            List<DeliveryRemark> unread,
             Map<String, Integer> gray,
             boolean incomplete) {}
 
@@ -79,26 +79,19 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
     private static ClientStatus client(SubscriberEntry known, LastChange last, ExpectedValues wanted) {
         DeliveryAck receipt = known.receipt();
         Map<String, Integer> gray = wanted.gray(known.subscriber());
-        List<RejectedValue> refused = new ArrayList<>();
-        List<RejectedValue> others = new ArrayList<>();
-        List<RejectedValue> unconfirmed = new ArrayList<>();
-        List<RejectedValue> unread = new ArrayList<>();
-        for (RejectedValue each : receipt.refused()) {
+        List<DeliveryRemark> refused = new ArrayList<>();
+        List<DeliveryRemark> others = new ArrayList<>();
+        List<DeliveryRemark> unconfirmed = new ArrayList<>();
+        List<DeliveryRemark> unread = new ArrayList<>();
+        for (DeliveryRemark each : receipt.refused()) {
             Integer version = wanted.version(each.key());
-            DeliveryRemark kind = DeliveryRemark.of(each.version(), each.reason());
-            if (kind != null) {
-                RejectedValue note =
-                        new RejectedValue(each.key(), DeliveryRemark.mask(each.version()), kind.decode(each.reason()));
-                if (kind != DeliveryRemark.LOST
-                        && version != null
-                        && (note.refersTo(version) || isOfGray(note, gray))) {
-                    (kind == DeliveryRemark.UNREAD ? unread : unconfirmed)
-                            .add(new RejectedValue(note.key(), version, note.reason()));
+            if (version == null) {
+                if (each.kind().isUnused()) {
+                    others.add(each);
                 }
-            } else if (version == null) {
-                others.add(each);
-            } else if (each.refersTo(version) || isOfGray(each, gray)) {
-                refused.add(new RejectedValue(each.key(), version, each.reason()));
+            } else if (each.kind() != DeliveryRemark.Kind.LOST && (each.refersTo(version) || isOfGray(each, gray))) {
+                (each.kind().isUnused() ? refused : each.isWarning() ? unread : unconfirmed)
+                        .add(new DeliveryRemark(each.key(), version, each.kind(), each.reason()));
             }
         }
         boolean here = receipt.presence() == SubscriberPresence.CONNECTED;
@@ -119,13 +112,13 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
                 incomplete);
     }
 
-    private static boolean isOfGray(RejectedValue rejection, Map<String, Integer> gray) {
+    private static boolean isOfGray(DeliveryRemark rejection, Map<String, Integer> gray) {
         Integer release = gray.get(rejection.key());
-        return release != null && rejection.version() == RejectedValue.grayVersion(release);
+        return release != null && rejection.version() == DeliveryRemark.grayVersion(release);
     }
 
     private static DeliveryState state(
-            DeliveryAck receipt, long zxid, List<RejectedValue> refused, Map<String, Integer> gray) {
+            DeliveryAck receipt, long zxid, List<DeliveryRemark> refused, Map<String, Integer> gray) {
         if (receipt.presence() != SubscriberPresence.CONNECTED) {
             return DeliveryState.OFFLINE;
         }
@@ -133,7 +126,13 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             return DeliveryState.PENDING;
         }
         return refused.stream()
-                .map(RejectedValue::state)
+                .map(each -> switch (each.kind()) {
+                    case REFUSED -> DeliveryState.REFUSED;
+                    case RESTART -> DeliveryState.RESTART;
+                    case OVERRIDDEN -> DeliveryState.OVERRIDDEN;
+                    case UNCONFIRMED, UNREAD, RECYCLED, LOST ->
+                        throw new IllegalArgumentException(each.key() + " is in use");
+                })
                 .min(Comparator.naturalOrder())
                 .orElse(gray.isEmpty() ? DeliveryState.APPLIED : DeliveryState.GRAY);
     }

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
@@ -84,13 +85,13 @@ public final class DeliveryTable {
     }
 
     /** Records a client's acknowledgment. */
-    public void acknowledge(ConfigSubscriber subscriber, long zxid, long tookMicros, List<RejectedValue> refused) {
+    public void acknowledge(ConfigSubscriber subscriber, long zxid, long tookMicros, List<DeliveryRemark> refused) {
         acknowledge(subscriber, zxid, tookMicros, refused, false);
     }
 
     /** @param late whether the client applied a change more than a second after it was sent */
     public void acknowledge(
-            ConfigSubscriber subscriber, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
+            ConfigSubscriber subscriber, long zxid, long tookMicros, List<DeliveryRemark> refused, boolean late) {
         update(
                 subscriber,
                 was -> new DeliveryAck(
@@ -298,7 +299,7 @@ public final class DeliveryTable {
                             identity,
                             readable.computeIfAbsent(identity, each -> each.readableKeys(tree, policy, namespace)));
             DeliveryAck ack = entry.receipt();
-            List<RejectedValue> refused = ack.refused().stream()
+            List<DeliveryRemark> refused = ack.refused().stream()
                     .filter(each -> subscriber.subscribesTo(each.key()))
                     .toList();
             String path = subscriber.prefix().isEmpty()

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
@@ -89,7 +90,7 @@ public record GrayRelease(
      * fails.
      */
     public int version() {
-        return RejectedValue.grayVersion(number);
+        return DeliveryRemark.grayVersion(number);
     }
 
     /** Returns the change delivered to the selected clients. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.common.MemoryAccount;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ public final class HttpSubscribers {
         private boolean closed;
         private long expiryNanos;
         private long zxid;
-        private List<RejectedValue> refused = List.of();
+        private List<DeliveryRemark> refused = List.of();
         private List<String> lostKeys = List.of();
 
         /** When the oldest unacknowledged change was sent, if {@link #unacknowledged}. */
@@ -58,8 +59,8 @@ public final class HttpSubscribers {
         }
 
         /** Returns the entries for the delivery status. */
-        List<RejectedValue> reported() {
-            return RejectedValue.withLost(lostKeys, refused);
+        List<DeliveryRemark> reported() {
+            return DeliveryRemark.withLost(lostKeys, refused);
         }
     }
 
@@ -85,7 +86,7 @@ public final class HttpSubscribers {
      * @param sequence increases by 1 with each request of the subscription, to any server
      * @return null if the memory for the subscription is not available
      */
-    public @Nullable Request begin(ConfigSubscriber subscriber, long sequence, List<RejectedValue> refused) {
+    public @Nullable Request begin(ConfigSubscriber subscriber, long sequence, List<DeliveryRemark> refused) {
         AtomicReference<@Nullable Request> request = new AtomicReference<>();
         instances.compute(subscriber.client(), (id, known) -> {
             if (known != null && (known.closed || sequence < known.sequence)) {
@@ -95,7 +96,7 @@ public final class HttpSubscribers {
             Instance instance = known != null && known.subscriber.equals(subscriber)
                     ? known
                     : new Instance(subscriber, new SubscriptionCharge(account, subscriber));
-            if (!instance.charge.tryCharge(RejectedValue.withLost(instance.lostKeys, refused))) {
+            if (!instance.charge.tryCharge(DeliveryRemark.withLost(instance.lostKeys, refused))) {
                 return known;
             }
             if (known != null && !known.subscriber.equals(subscriber)) { // for example, its address has changed
@@ -109,7 +110,7 @@ public final class HttpSubscribers {
         return request.get();
     }
 
-    private void record(Instance instance, long sequence, List<RejectedValue> refused) {
+    private void record(Instance instance, long sequence, List<DeliveryRemark> refused) {
         // After a gap the instance has polled another server. Joining again makes this record the newer one.
         boolean joins = instance.sequence == 0 || sequence > instance.sequence + 1;
         if (joins) {
@@ -208,7 +209,7 @@ public final class HttpSubscribers {
         public void lostKeys(List<String> keys) {
             ifCurrent(() -> {
                 if (!keys.equals(instance.lostKeys)
-                        && instance.charge.tryCharge(RejectedValue.withLost(keys, instance.refused))) {
+                        && instance.charge.tryCharge(DeliveryRemark.withLost(keys, instance.refused))) {
                     instance.lostKeys = keys;
                     table.acknowledge(instance.subscriber, 0, 0, instance.reported());
                 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.Reservation;
 import io.vertx.core.Vertx;
@@ -42,9 +43,9 @@ public final class SubscriptionCharge {
     }
 
     /** Charges the subscription with these refusals in its receipt. Returns false if the memory is not available. */
-    public boolean tryCharge(List<RejectedValue> refused) {
+    public boolean tryCharge(List<DeliveryRemark> refused) {
         long text = clientBytes;
-        for (RejectedValue rejection : refused) {
+        for (DeliveryRemark rejection : refused) {
             text += bytes(rejection.key()) + bytes(rejection.reason());
         }
         return reservation.tryResize(BASE_BYTES + Math.max(0, text - BASE_TEXT_BYTES));

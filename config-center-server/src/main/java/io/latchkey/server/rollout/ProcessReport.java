@@ -4,11 +4,9 @@ import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
-import io.latchkey.server.delivery.DeliveryState;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.delivery.HttpSubscribers;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberIdentity;
 import io.latchkey.server.delivery.SubscriberPresence;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The current delivery status of a rollout's values in one process. Processes are distinguished by their client IDs, because
@@ -163,14 +160,13 @@ public record ProcessReport(
         boolean current = selected && connected && ack.zxid() >= gray.zxid();
         Status status =
                 !connected ? Status.OFFLINE : !selected ? Status.WAITING : current ? Status.APPLIED : Status.PENDING;
-        RejectedValue decisive = null;
-        for (RejectedValue each : selected ? ack.refused() : List.<RejectedValue>of()) {
-            DeliveryRemark remark = DeliveryRemark.of(each.version(), each.reason());
-            int version = remark == null ? each.version() : DeliveryRemark.mask(each.version());
+        DeliveryRemark decisive = null;
+        for (DeliveryRemark each : selected ? ack.refused() : List.<DeliveryRemark>of()) {
+            int version = each.version();
             // A client may report a deletion without a version.
             boolean applies = keys.contains(each.key())
-                    && (version == gray.version() || (current && version == RejectedValue.GONE));
-            Status reported = statusOf(each, remark);
+                    && (version == gray.version() || (current && version == DeliveryRemark.GONE));
+            Status reported = statusOf(each);
             // A rejection counts even after the process has exited.
             if (applies && (connected || reported.isHarm()) && reported.compareTo(status) < 0) {
                 status = reported;
@@ -196,16 +192,14 @@ public record ProcessReport(
                 ack.zxid() > 0,
                 subscriber.labels().containsKey(PARENT_LABEL),
                 ack.presence() == SubscriberPresence.LEFT
-                        && ack.refused().stream()
-                                .anyMatch(each ->
-                                        DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.RECYCLED),
+                        && ack.refused().stream().anyMatch(each -> each.kind() == DeliveryRemark.Kind.RECYCLED),
                 ack.sinceMs(),
                 presence,
                 status,
                 decisive == null ? "" : decisive.key(),
                 decisive == null
                         ? ""
-                        : decisive.reason()
+                        : decisive.encodedReason()
                                 .substring(status == Status.UNHEALTHY ? HealthReport.UNHEALTHY.length() : 0));
     }
 
@@ -213,22 +207,20 @@ public record ProcessReport(
     private static boolean hasCrashedEarlier(DeliveryAck ack, GrayRelease gray) {
         return ack.presence() == SubscriberPresence.CONNECTED
                 && ack.refused().stream()
-                        .anyMatch(each -> each.version() != gray.version()
-                                && each.version() != RejectedValue.GONE
+                        .anyMatch(each -> each.kind() == DeliveryRemark.Kind.REFUSED
+                                && each.version() != gray.version()
+                                && each.version() != DeliveryRemark.GONE
                                 && each.reason().startsWith(HealthReport.UNHEALTHY + HealthReport.CRASHED));
     }
 
-    private static Status statusOf(RejectedValue entry, @Nullable DeliveryRemark remark) {
-        if (remark != null) {
-            return switch (remark) {
-                case UNREAD, RECYCLED, LOST -> Status.APPLIED;
-                case UNCONFIRMED ->
-                    remark.decode(entry.reason()).startsWith(HealthReport.NOT_READY) ? Status.UNREADY : Status.RESTART;
-            };
-        } else if (entry.state() == DeliveryState.REFUSED) {
-            return entry.reason().startsWith(HealthReport.UNHEALTHY) ? Status.UNHEALTHY : Status.REJECTED;
-        }
-        return entry.state() == DeliveryState.RESTART ? Status.RESTART : Status.OVERRIDDEN;
+    private static Status statusOf(DeliveryRemark remark) {
+        return switch (remark.kind()) {
+            case REFUSED -> remark.reason().startsWith(HealthReport.UNHEALTHY) ? Status.UNHEALTHY : Status.REJECTED;
+            case RESTART -> Status.RESTART;
+            case OVERRIDDEN -> Status.OVERRIDDEN;
+            case UNCONFIRMED -> remark.reason().startsWith(HealthReport.NOT_READY) ? Status.UNREADY : Status.RESTART;
+            case UNREAD, RECYCLED, LOST -> Status.APPLIED;
+        };
     }
 
     /** Combines two subscriptions of a process, or two processes of an instance. */

@@ -2,6 +2,7 @@ package io.latchkey.server.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
@@ -43,7 +44,7 @@ class DeliveryGossipTest {
         first.joined(client, 1);
         gossip();
         assertThat(only(second).zxid()).isZero();
-        first.acknowledge(client, 5, 100, List.of(new RejectedValue("a", 2, "no number")));
+        first.acknowledge(client, 5, 100, List.of(DeliveryRemark.decode("a", 2, "no number")));
         gossip();
         assertThat(only(second)).isEqualTo(only(first));
         assertThat(firstGossip.pendingMessages(2, LINK))
@@ -123,7 +124,7 @@ class DeliveryGossipTest {
                 5,
                 0,
                 IntStream.range(0, keys)
-                        .mapToObj(i -> new RejectedValue(
+                        .mapToObj(i -> DeliveryRemark.decode(
                                 prefix + i, 2, (i % 2 == 0 ? "needs a restart: " : "") + "x".repeat(300)))
                         .toList());
     }
@@ -141,9 +142,9 @@ class DeliveryGossipTest {
 
         assertThat(only(second).zxid()).isEqualTo(5);
         assertThat(only(second).refused())
-                .map(each -> each.key() + each.state())
+                .map(each -> each.key() + each.kind())
                 .hasSameElementsAs(only(first).refused().stream()
-                        .map(each -> each.key() + each.state())
+                        .map(each -> each.key() + each.kind())
                         .toList());
     }
 

@@ -47,7 +47,7 @@ class DeliveryReportTest {
     };
 
     private static SubscriberEntry client(
-            int id, String prefix, SubscriberPresence presence, long zxid, RejectedValue... rejected) {
+            int id, String prefix, SubscriberPresence presence, long zxid, DeliveryRemark... rejected) {
         return new SubscriberEntry(
                 subscriber(id, prefix, "i" + id), new DeliveryAck(presence, 1, zxid, 0, List.of(rejected)), 0);
     }
@@ -75,12 +75,14 @@ class DeliveryReportTest {
 
     @Test
     void rejection_applies_only_to_the_current_version_of_the_key() {
-        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 3, "no URL"))))
+        assertThat(of(client(
+                        1, "db", SubscriberPresence.CONNECTED, CHANGED, DeliveryRemark.decode("db/url", 3, "no URL"))))
                 .isEqualTo(DeliveryState.REFUSED);
-        assertThat(of(client(2, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", 2, "no URL"))))
+        assertThat(of(client(
+                        2, "db", SubscriberPresence.CONNECTED, CHANGED, DeliveryRemark.decode("db/url", 2, "no URL"))))
                 .isEqualTo(DeliveryState.APPLIED);
         assertThat(of(client(
-                        3, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("web/url", 1, "no URL"))))
+                        3, "db", SubscriberPresence.CONNECTED, CHANGED, DeliveryRemark.decode("web/url", 1, "no URL"))))
                 .as("a rejection of a key outside the query")
                 .isEqualTo(DeliveryState.APPLIED);
     }
@@ -92,15 +94,15 @@ class DeliveryReportTest {
                 "db",
                 SubscriberPresence.CONNECTED,
                 CHANGED,
-                new RejectedValue("db/url", RejectedValue.GONE, "is missing"));
+                DeliveryRemark.decode("db/url", DeliveryRemark.GONE, "is missing"));
         assertThat(of(entry)).isEqualTo(DeliveryState.REFUSED);
-        assertThat(only(entry).refused()).containsExactly(new RejectedValue("db/url", 3, "is missing"));
+        assertThat(only(entry).refused()).containsExactly(DeliveryRemark.decode("db/url", 3, "is missing"));
     }
 
     @Test
     void most_severe_rejection_reason_determines_the_state() {
-        RejectedValue overridden = new RejectedValue("db/url", 3, "overridden by the command line");
-        RejectedValue restart = new RejectedValue("db/pool", 1, "needs a restart: Pool is a record");
+        DeliveryRemark overridden = DeliveryRemark.decode("db/url", 3, "overridden by the command line");
+        DeliveryRemark restart = DeliveryRemark.decode("db/pool", 1, "needs a restart: Pool is a record");
         assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, overridden)))
                 .isEqualTo(DeliveryState.OVERRIDDEN);
         assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, overridden, restart)))
@@ -111,29 +113,29 @@ class DeliveryReportTest {
                         SubscriberPresence.CONNECTED,
                         CHANGED,
                         restart,
-                        new RejectedValue("db/max", 1, "no Integer"))))
+                        DeliveryRemark.decode("db/max", 1, "no Integer"))))
                 .isEqualTo(DeliveryState.REFUSED);
     }
 
-    private static RejectedValue note(DeliveryRemark kind, int version) {
-        return new RejectedValue("db/url", DeliveryRemark.mask(version), kind.encode("bean 'pool'"));
+    private static DeliveryRemark note(DeliveryRemark.Kind kind, int version) {
+        return new DeliveryRemark("db/url", version, kind, "bean 'pool'");
     }
 
     @Test
     void unconfirmed_note_affects_only_the_version_that_it_refers_to() {
-        RejectedValue note = note(DeliveryRemark.UNCONFIRMED, 3);
+        DeliveryRemark note = note(DeliveryRemark.Kind.UNCONFIRMED, 3);
         SubscriberEntry entry = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note);
         assertThat(of(entry)).isEqualTo(DeliveryState.UNCONFIRMED);
-        assertThat(only(entry).unconfirmed()).containsExactly(new RejectedValue("db/url", 3, "bean 'pool'"));
+        assertThat(only(entry).unconfirmed()).containsExactly(note);
         assertThat(only(entry).refused()).isEmpty();
         assertThat(of(client(
                         1,
                         "db",
                         SubscriberPresence.CONNECTED,
                         CHANGED,
-                        note(DeliveryRemark.UNCONFIRMED, RejectedValue.GONE))))
+                        note(DeliveryRemark.Kind.UNCONFIRMED, DeliveryRemark.GONE))))
                 .isEqualTo(DeliveryState.UNCONFIRMED);
-        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNCONFIRMED, 2))))
+        assertThat(of(client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.Kind.UNCONFIRMED, 2))))
                 .isEqualTo(DeliveryState.APPLIED);
         assertThat(of(client(7, "db", SubscriberPresence.CONNECTED, CHANGED, note)))
                 .isEqualTo(DeliveryState.GRAY);
@@ -142,24 +144,17 @@ class DeliveryReportTest {
                         "db",
                         SubscriberPresence.CONNECTED,
                         CHANGED,
-                        new RejectedValue("db/url", 3, "unconfirmed: x"))))
+                        DeliveryRemark.decode("db/url", 3, "unconfirmed: x"))))
                 .as("a rejection whose reason merely looks like a note")
                 .isEqualTo(DeliveryState.REFUSED);
     }
 
     @Test
     void subscriber_with_an_unread_note_is_reported_as_applied() {
-        SubscriberEntry entry = client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.UNREAD, 3));
+        SubscriberEntry entry =
+                client(1, "db", SubscriberPresence.CONNECTED, CHANGED, note(DeliveryRemark.Kind.UNREAD, 3));
         assertThat(of(entry)).isEqualTo(DeliveryState.APPLIED);
         assertThat(only(entry).unread()).hasSize(1);
-    }
-
-    @Test
-    void older_server_does_not_mistake_a_note_for_a_rejection() {
-        for (int version : new int[] {1, 3, RejectedValue.GONE, RejectedValue.grayVersion(2)}) {
-            assertThat(note(DeliveryRemark.UNCONFIRMED, version).refersTo(version))
-                    .isFalse();
-        }
     }
 
     @Test
@@ -168,11 +163,11 @@ class DeliveryReportTest {
         assertThat(of(entry)).isEqualTo(DeliveryState.GRAY);
         assertThat(only(entry).gray()).containsEntry("db/url", 2);
         assertThat(of(client(
-                        7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
+                        7, "db", SubscriberPresence.CONNECTED, CHANGED, DeliveryRemark.decode("db/url", -3, "no URL"))))
                 .as("the instance rejected the gray value")
                 .isEqualTo(DeliveryState.REFUSED);
         assertThat(of(client(
-                        7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -4, "no URL"))))
+                        7, "db", SubscriberPresence.CONNECTED, CHANGED, DeliveryRemark.decode("db/url", -4, "no URL"))))
                 .as("the rejection concerns another gray release")
                 .isEqualTo(DeliveryState.GRAY);
     }

@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryGossip;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.monitoring.ClusterEventGossip;
 import io.latchkey.server.monitoring.ClusterEvents;
 import io.latchkey.server.monitoring.PresenceEntry;
@@ -88,7 +88,7 @@ public final class PeerFrameFuzzTarget {
         ConfigSubscriber subscriber =
                 new ConfigSubscriber(7, 1, "shop", "", "app", "app-7", "127.0.0.1", Map.of("zone", "a"));
         table.joined(subscriber, 1);
-        table.acknowledge(subscriber, 5, 100, List.of(new RejectedValue("a", 2, "not a number")));
+        table.acknowledge(subscriber, 5, 100, List.of(DeliveryRemark.decode("a", 2, "not a number")));
         ClusterEvents events = new ClusterEvents();
         events.observe(new ClusterEvents.Observation(1, 1, 2, Set.of(1, 2), Set.of(2)));
         return new FuzzTarget(List.of(FuzzTarget.join(gossipOf(table, events).pendingMessages(2, 1))), input -> {

@@ -23,7 +23,6 @@ import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HttpSubscribers;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
@@ -116,9 +115,12 @@ final class SimulatedRollout {
 
         /** Exits as a worker that its pool replaces on schedule. */
         void recycle() {
-            String reason = DeliveryRemark.RECYCLED.encode("task limit");
+
             deliveries.acknowledge(
-                    subscriber, tree.zxid(), 0, List.of(new RejectedValue(KEY.key(), DeliveryRemark.mask(0), reason)));
+                    subscriber,
+                    tree.zxid(),
+                    0,
+                    List.of(new DeliveryRemark(KEY.key(), 0, DeliveryRemark.Kind.RECYCLED, "task limit")));
             stop(true);
         }
 
@@ -168,25 +170,22 @@ final class SimulatedRollout {
                 return;
             }
             acknowledged = next;
-            String reason = switch (reaction) {
-                case REJECTS -> "invalid";
-                case UNHEALTHY -> HealthReport.UNHEALTHY + "errors";
-                case NEEDS_RESTART -> "needs a restart";
-                case UNCONFIRMED -> DeliveryRemark.UNCONFIRMED.encode("a pool");
-                case UNREAD -> DeliveryRemark.UNREAD.encode("no code has read it");
-                case UNREADY -> DeliveryRemark.UNCONFIRMED.encode(HealthReport.NOT_READY + "it rejects traffic");
-                case OVERRIDES -> "overridden by a variable";
-                default -> null;
+            List<DeliveryRemark> remarks = switch (reaction) {
+                case REJECTS -> remark(DeliveryRemark.Kind.REFUSED, "invalid");
+                case UNHEALTHY -> remark(DeliveryRemark.Kind.REFUSED, HealthReport.UNHEALTHY + "errors");
+                case NEEDS_RESTART -> remark(DeliveryRemark.Kind.RESTART, "needs a restart");
+                case UNCONFIRMED -> remark(DeliveryRemark.Kind.UNCONFIRMED, "a pool");
+                case UNREAD -> remark(DeliveryRemark.Kind.UNREAD, "no code has read it");
+                case UNREADY -> remark(DeliveryRemark.Kind.UNCONFIRMED, HealthReport.NOT_READY + "it rejects traffic");
+                case OVERRIDES -> remark(DeliveryRemark.Kind.OVERRIDDEN, "a variable");
+                default -> List.of();
             };
-            int version = RejectedValue.grayVersion(rollout == null ? 0 : rollout.gray());
-            version = reason != null && DeliveryRemark.of(DeliveryRemark.mask(version), reason) != null
-                    ? DeliveryRemark.mask(version)
-                    : version;
-            deliveries.acknowledge(
-                    subscriber,
-                    tree.zxid(),
-                    0,
-                    reason == null ? List.of() : List.of(new RejectedValue(KEY.key(), version, reason)));
+            deliveries.acknowledge(subscriber, tree.zxid(), 0, remarks);
+        }
+
+        private List<DeliveryRemark> remark(DeliveryRemark.Kind kind, String reason) {
+            int version = DeliveryRemark.grayVersion(rollout == null ? 0 : rollout.gray());
+            return List.of(new DeliveryRemark(KEY.key(), version, kind, reason));
         }
     }
 

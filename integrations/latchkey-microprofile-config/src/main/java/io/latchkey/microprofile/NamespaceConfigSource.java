@@ -6,6 +6,7 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import java.io.IOException;
@@ -171,7 +172,8 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         turn.lock();
         try {
             update(view);
-            Map<String, String> reasons = new HashMap<>(reader.faulty());
+            Map<String, UnusedReason> reasons = new HashMap<>();
+            reader.faulty().forEach((key, fault) -> reasons.put(key, WhyUnused.REFUSED.because(fault)));
             reader.changed()
                     .forEach((key, names) -> names.stream()
                             .flatMap(name -> others.stream()
@@ -179,10 +181,12 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                                     .map(other -> WhyUnused.OVERRIDDEN.because(nameOf(other, name))))
                             .findFirst()
                             .ifPresent(reason -> reasons.putIfAbsent(key, reason)));
-            reasons.putAll(doubts); // A rollout can accept an override, which therefore must not hide a doubt.
-            refused.stream().filter(key -> !reasons.containsKey(key)).forEach(view::accept);
-            refused = Set.copyOf(reasons.keySet());
+            // A rollout can accept an override, which therefore must not hide a doubt.
             reasons.keySet().removeAll(doubts.keySet());
+            Set<String> reported = new HashSet<>(reasons.keySet());
+            reported.addAll(doubts.keySet());
+            refused.stream().filter(key -> !reported.contains(key)).forEach(view::accept);
+            refused = reported;
             reasons.forEach(view::refuse);
             doubts.forEach(view::markUnconfirmed);
         } finally {

@@ -94,11 +94,16 @@ public class HealthAutoConfiguration {
             Map<String, Object> details = new LinkedHashMap<>(states);
             for (WhyUnused kind : WhyUnused.values()) {
                 Map<String, String> reasons = new TreeMap<>();
-                configuration.stream().map(ConfigWatchLifecycle::refused).forEach(reasons::putAll);
-                configuration.stream()
-                        .map(ConfigWatchLifecycle::awaitingRestart)
-                        .forEach(reasons::putAll);
-                reasons.values().removeIf(reason -> WhyUnused.of(reason) != kind);
+                for (ConfigWatchLifecycle each : configuration.stream().toList()) {
+                    each.unused().forEach((key, reason) -> {
+                        if (reason.kind() == kind) {
+                            reasons.put(key, reason.text());
+                        }
+                    });
+                    if (kind == WhyUnused.RESTART) {
+                        reasons.putAll(each.awaitingRestart());
+                    }
+                }
                 if (!reasons.isEmpty()) {
                     details.put(kind.name().toLowerCase(Locale.ROOT), reasons);
                 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigDefault;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import java.time.Duration;
 import java.util.List;
@@ -59,10 +60,12 @@ class RejectedValuesTest {
             throws Exception {
         Waiting.get(admin.publish("own/pool.max", "20"));
         try (ConfigView view = service.view("own").ready(Waiting.DEADLINE)) {
-            String reason = WhyUnused.RESTART.because("the pool is made at the start");
+            UnusedReason reason = WhyUnused.RESTART.because("the pool is made at the start");
             view.refuse("pool.max", reason);
             assertThat(view.refused()).isEqualTo(Map.of("pool.max", "needs a restart: the pool is made at the start"));
-            assertThat(WhyUnused.of(reason)).isEqualTo(WhyUnused.RESTART);
+            assertThat(view.unused()).isEqualTo(Map.of("pool.max", reason));
+            view.refuse("pool.max", "needs a restart policy");
+            assertThat(view.unused().values()).extracting(UnusedReason::kind).containsExactly(WhyUnused.REFUSED);
             view.accept("pool.max");
             assertThat(view.refused()).isEmpty();
             view.refuse("pool.max", "more than the database takes");

@@ -84,8 +84,8 @@ public final class ConfigViewMetrics implements MeterBinder {
         Gauge.builder(
                         "latchkey.client.config." + kind.name().toLowerCase(Locale.ROOT),
                         view,
-                        v -> v.refused().values().stream()
-                                .filter(reason -> WhyUnused.of(reason) == kind)
+                        v -> v.unused().values().stream()
+                                .filter(reason -> reason.kind() == kind)
                                 .count())
                 .description(description)
                 .tags(prefix)

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.Draft;
@@ -7,7 +8,6 @@ import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryState;
 import io.latchkey.server.delivery.GrayReleaseStore;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -98,9 +98,9 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
         Map<String, Set<String>> instances = new TreeMap<>();
         for (DeliveryReport.ClientStatus client :
                 DeliveryRoutes.current(loop, config, namespace).clients()) {
-            for (RejectedValue each : client.refused()) {
+            for (DeliveryRemark each : client.refused()) {
                 if (client.state() != DeliveryState.OFFLINE
-                        && each.state() == DeliveryState.REFUSED
+                        && each.kind() == DeliveryRemark.Kind.REFUSED
                         && caller.canReadKey(namespace, each.key())) {
                     instances
                             .computeIfAbsent(each.key(), key -> new HashSet<>())

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -16,7 +17,6 @@ import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.LastChange;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -254,7 +254,7 @@ public final class DeliveryRoutes {
     }
 
     private static JsonArray refused(
-            ConfigReader reader, AuthenticatedCaller caller, String namespace, List<RejectedValue> all) {
+            ConfigReader reader, AuthenticatedCaller caller, String namespace, List<DeliveryRemark> all) {
         return ApiJson.array(
                 all.stream().filter(each -> caller.canReadKey(namespace, each.key())),
                 each -> new JsonObject()

@@ -1,11 +1,11 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.HttpSubscribers;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberIdentity;
 import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
@@ -83,7 +83,7 @@ public final class SubscriptionRoutes {
         int waitMs = BodyFields.number(body, "waitMs", 0, WAIT_MS_MAX, 0);
         boolean pending = BodyFields.isTrue(body, "pending");
         boolean closed = BodyFields.isTrue(body, "closed");
-        List<RejectedValue> rejections = rejections(subscriber, body);
+        List<DeliveryRemark> rejections = rejections(subscriber, body);
         HeldKeys named = heldKeys(subscriber, body);
         SubscriptionView view =
                 new SubscriptionView(subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
@@ -169,28 +169,28 @@ public final class SubscriptionRoutes {
         return labels;
     }
 
-    private static List<RejectedValue> rejections(ConfigSubscriber subscriber, JsonObject body) {
+    private static List<DeliveryRemark> rejections(ConfigSubscriber subscriber, JsonObject body) {
         if (!(body.getValue("rejected", new JsonArray()) instanceof JsonArray given)
                 || given.size() > REJECTIONS_MAX
                 || !given.stream().allMatch(JsonObject.class::isInstance)) {
             throw ProblemException.badRequest("\"rejected\" must be an array of at most " + REJECTIONS_MAX
                     + " objects such as {\"key\": \"pool.max\", \"version\": 7, \"reason\": \"too large\"}");
         }
-        List<RejectedValue> rejections = new ArrayList<>();
+        List<DeliveryRemark> rejections = new ArrayList<>();
         for (int i = given.size() - 1; i >= 0; i--) {
             JsonObject each = given.getJsonObject(i);
             BodyFields.checkFields(each, REJECTION_FIELDS);
             String key = ReleaseBody.key(subscriber.namespace(), BodyFields.text(each, "key"))
                     .key();
             String reason = BodyFields.text(each, "reason");
-            rejections.add(new RejectedValue(
+            rejections.add(DeliveryRemark.decode(
                     key,
                     BodyFields.number(each, "version", Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
                     reason.substring(0, Math.min(reason.length(), REASON_CHARACTERS_MAX))));
         }
         // Other servers receive the start of the list in more detail: rejections of gray values, then the most recent
         // ones.
-        rejections.sort(Comparator.comparing(rejection -> rejection.version() >= -1));
+        rejections.sort(Comparator.comparing(rejection -> !rejection.isGray()));
         return rejections;
     }
 }

@@ -7,7 +7,6 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
 import io.latchkey.server.http.support.ApiJson;
@@ -169,13 +168,13 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
 
     /** Counts the connected instances that report each gray value as unread. */
     private JsonArray unread(GrayRelease gray, List<SubscriberEntry> subscriptions) {
-        Map<RejectedValue, Set<String>> instances =
-                new TreeMap<>(Comparator.comparing(RejectedValue::key).thenComparing(RejectedValue::reason));
+        Map<DeliveryRemark, Set<String>> instances =
+                new TreeMap<>(Comparator.comparing(DeliveryRemark::key).thenComparing(DeliveryRemark::reason));
         for (SubscriberEntry entry : subscriptions) {
-            for (RejectedValue each : entry.receipt().refused()) {
+            for (DeliveryRemark each : entry.receipt().refused()) {
                 if (entry.receipt().presence() == SubscriberPresence.CONNECTED
-                        && DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.UNREAD
-                        && DeliveryRemark.mask(each.version()) == gray.version()
+                        && each.kind() == DeliveryRemark.Kind.UNREAD
+                        && each.version() == gray.version()
                         && canRead(each.key())) {
                     instances
                             .computeIfAbsent(each, any -> new HashSet<>())
@@ -189,10 +188,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                     .put("key", key)
                     .put(
                             "reason",
-                            reader.quote(
-                                    store.namespace(),
-                                    key,
-                                    DeliveryRemark.UNREAD.decode(each.getKey().reason())))
+                            reader.quote(store.namespace(), key, each.getKey().reason()))
                     .put("instances", each.getValue().size());
         });
     }

@@ -1,8 +1,8 @@
 package io.latchkey.server.zk.codec;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.zk.watch.WatchMode;
 import io.latchkey.server.zk.watch.WatchSelection;
 import io.latchkey.zab.tree.DataTree;
@@ -156,7 +156,7 @@ public sealed interface ClientRequest {
             implements Local {}
 
     /** Acknowledges that all values up to the zxid were applied, except the rejected ones. */
-    record AckDelivery(int id, long zxid, List<RejectedValue> refused) implements Local {}
+    record AckDelivery(int id, long zxid, List<DeliveryRemark> refused) implements Local {}
 
     record Unsubscribe(int id) implements Local {}
 

@@ -1,10 +1,10 @@
 package io.latchkey.server.zk.codec;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.zk.watch.WatchMode;
 import io.latchkey.server.zk.watch.WatchSelection;
 import io.latchkey.zab.tree.Acl;
@@ -134,14 +134,14 @@ public final class RequestCodec {
         return keys;
     }
 
-    private static List<RejectedValue> rejectedValues(JuteReader in) {
+    private static List<DeliveryRemark> rejectedValues(JuteReader in) {
         int count = in.int32();
         if (count < 0 || count > REJECTED_VALUES_MAX) {
             throw new MalformedRequestException("too many rejected values: " + count);
         }
-        List<RejectedValue> refused = new ArrayList<>(count);
+        List<DeliveryRemark> refused = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            refused.add(new RejectedValue(in.text(), in.int32(), in.text()));
+            refused.add(DeliveryRemark.decode(in.text(), in.int32(), in.text()));
         }
         return refused;
     }

@@ -1,5 +1,6 @@
 package io.latchkey.server.zk.subscription;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -11,7 +12,6 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
-import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
@@ -132,8 +132,8 @@ final class KeySubscriber implements ChangeSubscriber {
     }
 
     /** Returns the entries for the delivery status. */
-    private List<RejectedValue> reported() {
-        return RejectedValue.withLost(
+    private List<DeliveryRemark> reported() {
+        return DeliveryRemark.withLost(
                 withheld == null ? List.of() : withheld.lostKeys(), taken == null ? List.of() : taken.refused());
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.http.AuthenticatedServerTestBase;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -136,7 +136,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         publish("early", "pool");
         JsonObject start = new JsonObject(
                 "{\"steps\":[\"all\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
-        int version = RejectedValue.grayVersion(
+        int version = DeliveryRemark.grayVersion(
                 new JsonObject(post(API + "early/rollouts", start, admin).body()).getInteger("gray"));
         post(API + "early/rollouts/1/pause", new JsonObject(), admin);
         Subscriber early = new Subscriber("early", "early-1", admin);
@@ -210,7 +210,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         canary.poll();
         JsonObject start = new JsonObject(
                 "{\"steps\":[\"1\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
-        int version = RejectedValue.grayVersion(
+        int version = DeliveryRemark.grayVersion(
                 new JsonObject(post(API + "canary/rollouts", start, admin).body()).getInteger("gray"));
         Waiting.until("the canary has the value", () -> canary.poll().contains("twenty"));
 

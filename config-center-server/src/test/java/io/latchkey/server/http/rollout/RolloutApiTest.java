@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.http.RolloutApiTestBase;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -127,7 +127,7 @@ class RolloutApiTest extends RolloutApiTestBase {
         crash("masked", 1);
         ok(start("masked", "'steps': ['all'], " + LONG_HOLD));
         String rollout = "masked/rollouts/1";
-        int grayVersion = RejectedValue.grayVersion(awaitHold(rollout).getInteger("gray"));
+        int grayVersion = DeliveryRemark.grayVersion(awaitHold(rollout).getInteger("gray"));
         JsonObject paused = await(rollout, json -> {
             crash("masked", grayVersion);
             return json.containsKey("outcome");

@@ -10,6 +10,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.Registration;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.StaleCause;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.client.internal.binding.ListParser;
@@ -122,8 +123,8 @@ public final class DefaultConfigView implements ConfigView {
 
     /** Handles the completion of the initial load. */
     private void onInitialLoad() {
-        String reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
-        overrides.keySet().forEach(key -> report.refuse(overrides, key, reason));
+        UnusedReason reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
+        overrides.keySet().forEach(key -> report.markUnused(overrides, key, reason));
         reader.loaded();
     }
 
@@ -310,7 +311,7 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     @Override
-    public void refuse(String key, String reason) {
+    public void refuse(String key, UnusedReason reason) {
         report.refuse(key, reason);
     }
 
@@ -330,8 +331,8 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     @Override
-    public Map<String, String> refused() {
-        return report.refused();
+    public Map<String, UnusedReason> unused() {
+        return report.unused();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigChange;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
-import io.latchkey.client.internal.session.SubscribeRequest;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
 import java.util.ArrayList;
@@ -90,8 +90,8 @@ final class DeliveryReport {
         }
     }
 
-    void refuse(String key, String reason) {
-        refuse(this, key, reason);
+    void refuse(String key, UnusedReason reason) {
+        markUnused(this, key, reason);
         unconfirmed.accept(this, key);
         unread.accept(this, key);
     }
@@ -109,7 +109,7 @@ final class DeliveryReport {
     }
 
     Map<String, String> unconfirmed() {
-        return unconfirmed.reasons();
+        return unconfirmed.texts();
     }
 
     void accept(String key) {
@@ -162,27 +162,32 @@ final class DeliveryReport {
         rejections.reject(consumer, key, currentValue(key), reason);
     }
 
+    void markUnused(Object consumer, String key, UnusedReason reason) {
+        rejections.reject(consumer, key, currentValue(key), reason);
+    }
+
     /**
      * Builds the entries of an acknowledgment. The list is truncated, and the servers rely on its order: gray values,
      * then the newest values, and last the warnings, which do not affect the delivery status.
      */
-    List<SubscribeRequest.RejectedValue> entries() {
-        Comparator<SubscribeRequest.RejectedValue> newestFirst = Comparator.comparingLong(
+    List<DeliveryRemark> entries() {
+        Comparator<DeliveryRemark> newestFirst = Comparator.comparingLong(
                 entry -> store.grayVersions.containsKey(entry.key()) ? Long.MIN_VALUE : -zxidOf(entry.key()));
-        List<SubscribeRequest.RejectedValue> entries = new ArrayList<>();
-        Map<String, String> refused = refused();
-        refused.forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
-        entries.sort(Comparator.comparing(entry -> WhyUnused.of(entry.reason())));
-        entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmedReasons()));
+        List<DeliveryRemark> entries = new ArrayList<>();
+        Map<String, UnusedReason> refused = unused();
+        refused.forEach(
+                (key, reason) -> entries.add(new DeliveryRemark(key, versionOf(key), kindOf(reason), reason.text())));
+        entries.sort(Comparator.comparing(DeliveryRemark::kind));
+        entries.addAll(notes(DeliveryRemark.Kind.UNCONFIRMED, unconfirmedReasons()));
         entries.sort(newestFirst);
-        notes(DeliveryRemark.UNREAD, unreadReasons(refused.keySet())).stream()
+        notes(DeliveryRemark.Kind.UNREAD, unreadReasons(refused.keySet())).stream()
                 .sorted(newestFirst)
                 .forEach(entries::add);
         return entries.stream().limit(REFUSED_MAX).toList();
     }
 
     private Map<String, String> unconfirmedReasons() {
-        Map<String, String> reasons = unconfirmed.reasons();
+        Map<String, String> reasons = unconfirmed.texts();
         String cause = notReady;
         for (String key : store.grayVersions.keySet()) {
             if (cause != null) {
@@ -195,20 +200,27 @@ final class DeliveryReport {
     }
 
     private Map<String, String> unreadReasons(Set<String> refused) {
-        Map<String, String> reasons = unread.reasons();
+        Map<String, String> reasons = unread.texts();
         Set<String> except = layers.referenced();
         except.addAll(refused);
-        except.addAll(unconfirmed.reasons().keySet());
+        except.addAll(unconfirmed.texts().keySet());
         reads.unread(except::contains)
                 .forEach(key -> reasons.putIfAbsent(key, "nothing has read '" + key + "' by name; check the spelling"));
         return reasons;
     }
 
-    private List<SubscribeRequest.RejectedValue> notes(DeliveryRemark kind, Map<String, String> reasons) {
-        List<SubscribeRequest.RejectedValue> notes = new ArrayList<>();
-        reasons.forEach((key, text) -> notes.add(
-                new SubscribeRequest.RejectedValue(key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
+    private List<DeliveryRemark> notes(DeliveryRemark.Kind kind, Map<String, String> reasons) {
+        List<DeliveryRemark> notes = new ArrayList<>();
+        reasons.forEach((key, text) -> notes.add(new DeliveryRemark(key, versionOf(key), kind, text)));
         return notes;
+    }
+
+    private static DeliveryRemark.Kind kindOf(UnusedReason reason) {
+        return switch (reason.kind()) {
+            case REFUSED -> DeliveryRemark.Kind.REFUSED;
+            case OVERRIDDEN -> DeliveryRemark.Kind.OVERRIDDEN;
+            case RESTART -> DeliveryRemark.Kind.RESTART;
+        };
     }
 
     private int versionOf(String key) {
@@ -221,12 +233,12 @@ final class DeliveryReport {
         return value == null ? deletions.getOrDefault(key, 0L) : value.zxid;
     }
 
-    Map<String, String> refused() {
-        Map<String, String> reasons = rejections.reasons();
+    Map<String, UnusedReason> unused() {
+        Map<String, UnusedReason> reasons = rejections.reasons();
         Unhealthy report = unhealthy;
         report.versions().forEach((key, version) -> {
             if (versionOf(key) == version) {
-                reasons.put(key, report.reason());
+                reasons.put(key, WhyUnused.REFUSED.because(report.reason()));
             }
         });
         reasons.keySet().removeIf(key -> overridden.contains(key) && versionOf(key) == LocalKeyTable.ABSENT);

@@ -8,9 +8,9 @@ import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SessionListener;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.ShutdownNotifier;
-import io.latchkey.client.internal.session.SubscribeRequest;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.internal.watch.TreeWatches;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +50,7 @@ final class KeyCache implements ShutdownNotifier.Subscriber {
             KeyPath prefix,
             LocalKeyTable store,
             Staleness staleness,
-            Supplier<List<SubscribeRequest.RejectedValue>> rejected,
+            Supplier<List<DeliveryRemark>> rejected,
             LongConsumer onComplete,
             Consumer<String> reportUnhealthy) {
         this.reportUnhealthy = reportUnhealthy;

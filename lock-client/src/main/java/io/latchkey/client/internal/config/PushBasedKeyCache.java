@@ -7,6 +7,7 @@ import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.SubscribeRequest;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ProtocolExtension;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ final class PushBasedKeyCache {
     /** The key prefix on the servers, such as {@code db/}. */
     private final String keyPrefix;
 
-    private final Supplier<List<SubscribeRequest.RejectedValue>> rejected;
+    private final Supplier<List<DeliveryRemark>> rejected;
     private final Runnable onPushUnsupported;
     private final LongConsumer onComplete;
     /** The latest update of each key since the copy was last complete. */
@@ -83,7 +84,7 @@ final class PushBasedKeyCache {
             KeyPath prefix,
             LocalKeyTable store,
             Staleness staleness,
-            Supplier<List<SubscribeRequest.RejectedValue>> rejected,
+            Supplier<List<DeliveryRemark>> rejected,
             Runnable onPushUnsupported,
             LongConsumer onComplete) {
         this.core = core;
@@ -244,8 +245,8 @@ final class PushBasedKeyCache {
                 rejected.get().stream().map(this::inNamespace).toList());
     }
 
-    private SubscribeRequest.RejectedValue inNamespace(SubscribeRequest.RejectedValue each) {
-        return new SubscribeRequest.RejectedValue(fullName(each.key()), each.version(), each.reason());
+    private DeliveryRemark inNamespace(DeliveryRemark each) {
+        return new DeliveryRemark(fullName(each.key()), each.version(), each.kind(), each.reason());
     }
 
     private String fullName(String key) {

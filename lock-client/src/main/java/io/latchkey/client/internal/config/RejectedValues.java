@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RejectedValues {
     /** Orders reasons that require action first. */
-    private static final Comparator<String> BY_SEVERITY = Comparator.comparing(WhyUnused::of);
+    private static final Comparator<UnusedReason> BY_SEVERITY = Comparator.comparing(UnusedReason::kind);
 
     private final Map<String, Map<Object, Rejection>> byKey = new ConcurrentHashMap<>();
     private final Function<String, @Nullable StoredValue> currentValue;
     private final Runnable onChange;
 
     /** @param rejectedValue the rejected value, or null if the key's absence is rejected */
-    private record Rejection(@Nullable StoredValue rejectedValue, String reason) {}
+    private record Rejection(@Nullable StoredValue rejectedValue, UnusedReason reason) {}
 
     /**
      * @param currentValue returns a key's current value, or null; rejections of other values are ignored
@@ -40,9 +41,13 @@ final class RejectedValues {
      *
      * @param consumer the source, compared by equality
      * @param rejectedValue the rejected value, or null if the key's absence is rejected
-     * @param reason must not contain the value, which may be a secret; see {@link WhyUnused}
+     * @param reason must not contain the value, which may be a secret
      */
     void reject(Object consumer, String key, @Nullable StoredValue rejectedValue, String reason) {
+        reject(consumer, key, rejectedValue, WhyUnused.REFUSED.because(reason));
+    }
+
+    void reject(Object consumer, String key, @Nullable StoredValue rejectedValue, UnusedReason reason) {
         Rejection now = new Rejection(rejectedValue, reason);
         boolean[] isNew = new boolean[1];
         byKey.compute(key, (same, known) -> {
@@ -95,9 +100,16 @@ final class RejectedValues {
         return isNew[0];
     }
 
-    /** Returns the reasons by key. */
-    Map<String, String> reasons() {
-        Map<String, String> reasons = new TreeMap<>();
+    /** Returns the texts of the reasons by key. */
+    Map<String, String> texts() {
+        Map<String, String> texts = new TreeMap<>();
+        reasons().forEach((key, reason) -> texts.put(key, reason.text()));
+        return texts;
+    }
+
+    /** Returns the most severe reason of each key. */
+    Map<String, UnusedReason> reasons() {
+        Map<String, UnusedReason> reasons = new TreeMap<>();
         byKey.forEach((key, all) -> {
             StoredValue now = currentValue.apply(key);
             all.values().stream()

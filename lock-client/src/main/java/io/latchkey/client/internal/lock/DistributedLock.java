@@ -4,7 +4,6 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockTracer;
 import io.latchkey.client.Registration;
 import io.latchkey.client.internal.recipe.ClientExceptions;
@@ -84,16 +83,6 @@ public final class DistributedLock implements DLock {
     }
 
     @Override
-    public Optional<LockLease> tryAcquire(LockOptions options) throws InterruptedException {
-        return runner.await(options.base(), each -> attempt(each, options.minHold()));
-    }
-
-    @Override
-    public CompletionStage<LockLease> acquireAsync(LockOptions options) {
-        return runner.async(options.base(), each -> attempt(each, options.minHold()));
-    }
-
-    @Override
     public CompletionStage<LockLease> acquireAsync(AcquireOptions options) {
         return acquireAsync(options, () -> {});
     }
@@ -107,11 +96,10 @@ public final class DistributedLock implements DLock {
         return runner.async(options, each -> attempt(each, onQueued));
     }
 
-    private AcquireAttempt<LockLease> attempt(AcquireOptions options, Duration minHold) {
-        return minHold.isZero() ? attempt(options, () -> {}) : new MinHoldAttempt(queues, path, kind, options, minHold);
-    }
-
     private AcquireAttempt<LockLease> attempt(AcquireOptions options, Runnable onQueued) {
+        if (!options.minHold().isZero()) {
+            return new MinHoldAttempt(queues, path, kind, options);
+        }
         return queues.areElections()
                 ? new CandidateAttempt(queues, path, options, onQueued)
                 : new LockAttempt(queues, path, kind, options, null, onQueued);

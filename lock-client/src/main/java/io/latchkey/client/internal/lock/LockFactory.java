@@ -117,8 +117,8 @@ public final class LockFactory {
 
         @Override
         public CompletionStage<MultiLease> acquireAsync(AcquireOptions options) {
-            if (options.revocable()) {
-                throw new IllegalArgumentException("a multi-lock cannot be revocable");
+            if (options.revocable() || !options.minHold().isZero()) {
+                throw new IllegalArgumentException("a multi-lock cannot be revocable or have a minimum hold");
             }
             return runner.async(options, this::attempt);
         }

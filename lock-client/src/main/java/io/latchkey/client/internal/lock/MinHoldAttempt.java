@@ -20,9 +20,9 @@ final class MinHoldAttempt extends AcquireAttempt<LockLease> {
     private @Nullable LockLease pending;
 
     /** Creates an attempt. Thread-safe. */
-    MinHoldAttempt(LockQueues queues, QueuePath path, EntryKind kind, AcquireOptions options, Duration minHold) {
+    MinHoldAttempt(LockQueues queues, QueuePath path, EntryKind kind, AcquireOptions options) {
         super(queues, "lock " + path.name(), options.waitAtMost());
-        this.minHold = minHold;
+        this.minHold = options.minHold();
         lock = new LockAttempt(queues, path, kind, options);
         lock.allowMinHold();
     }
@@ -53,9 +53,10 @@ final class MinHoldAttempt extends AcquireAttempt<LockLease> {
                 }
                 case INVALID_ACL, UNIMPLEMENTED -> {
                     hold.minHold = null;
-                    fail(new MinHoldUnsupportedException("lock " + lock.path.name()
-                            + ": a minimum hold requires Latchkey servers at feature level 6, and is not available with"
-                            + " ZooKeeper or stockProtocol; upgrade all servers, or remove the minimum hold"));
+                    fail(
+                            new MinHoldUnsupportedException(
+                                    "lock " + lock.path.name()
+                                            + ": a minimum hold requires Latchkey servers, and is not available with ZooKeeper or stockProtocol"));
                 }
                 case NO_NODE -> failRemoved(hold.ownerSession, "the queue entry has been removed");
                 default -> fail(code);

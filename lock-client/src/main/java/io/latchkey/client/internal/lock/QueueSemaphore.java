@@ -88,8 +88,12 @@ final class QueueSemaphore implements DSemaphore {
             throw new IllegalArgumentException(
                     "the number of permits must be between 1 and " + PERMITS_MAX + ", but is " + permits);
         }
-        if (!options.lockDelay().isZero() || options.revocable() || options.victim()) {
-            throw new IllegalArgumentException("semaphores do not support lock-delay, revocation or deadlock failure");
+        if (!options.lockDelay().isZero()
+                || options.revocable()
+                || options.victim()
+                || !options.minHold().isZero()) {
+            throw new IllegalArgumentException(
+                    "semaphores do not support lock-delay, minimum hold, revocation or deadlock failure");
         }
         return each -> new PermitAttempt(queues, path, max, permits, each);
     }

@@ -10,10 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waits for the confirmation of a release. Not interruptible, because releases run in {@code finally} blocks. */
-public final class ReleaseWait {
-    /** The default request timeout, for lease implementations that have no client options. */
-    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-
+final class ReleaseWait {
     private ReleaseWait() {}
 
     /**
@@ -22,7 +19,7 @@ public final class ReleaseWait {
      * @param lease identifies the lock in error messages
      * @throws ServiceUnavailableException if the release is rejected or not confirmed in time
      */
-    public static boolean await(CompletableFuture<Boolean> released, Duration timeout, Object lease) {
+    static boolean await(CompletableFuture<Boolean> released, Duration timeout, Object lease) {
         MonotonicClock clock = MonotonicClock.system();
         long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
         long startNanos = clock.nanos();

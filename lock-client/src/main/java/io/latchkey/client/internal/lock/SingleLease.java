@@ -1,10 +1,10 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockGuard;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.recipe.ClientExceptions;
@@ -126,9 +126,9 @@ final class SingleLease implements LockLease {
     public CompletionStage<Boolean> changeHoldAsync(Duration minHold, Duration maxHold) {
         MinHoldWriter writer = hold.minHold;
         if (writer == null) {
-            return LockLease.super.changeHoldAsync(minHold, maxHold);
+            throw new IllegalStateException(this + " was acquired without a minimum hold");
         }
-        LockOptions validated = hold.options.withMaxHold(maxHold).withMinHold(minHold);
+        AcquireOptions validated = hold.options.withMaxHold(maxHold).withMinHold(minHold);
         SharedClientState core = hold.queues.core;
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         core.onLoop(() -> {

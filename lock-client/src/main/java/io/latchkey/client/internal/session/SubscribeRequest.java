@@ -1,6 +1,7 @@
 package io.latchkey.client.internal.session;
 
 import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
@@ -51,7 +52,6 @@ public final class SubscribeRequest {
                 out.writeString(name);
                 out.writeString(value);
             });
-            // Earlier servers ignore the rest.
             out.writeBool(reload);
             out.writeInt(heldKeys.size());
             heldKeys.forEach(out::writeString);
@@ -65,27 +65,20 @@ public final class SubscribeRequest {
     }
 
     /**
-     * A value that the application rejects.
-     *
-     * @param key the key, relative to its namespace
-     */
-    public record RejectedValue(String key, int version, String reason) {}
-
-    /**
      * Acknowledges delivery.
      *
      * @param zxid the zxid up to which the application has applied everything
      * @param refused the values that it has not applied
      */
-    public static ZkRequest<Boolean> acknowledge(int id, long zxid, List<RejectedValue> refused) {
+    public static ZkRequest<Boolean> acknowledge(int id, long zxid, List<DeliveryRemark> refused) {
         return of(OpCode.TAKEN, (out, chroot) -> {
             out.writeInt(id);
             out.writeLong(zxid);
             out.writeInt(refused.size());
-            for (RejectedValue each : refused) {
+            for (DeliveryRemark each : refused) {
                 out.writeString(each.key());
-                out.writeInt(each.version());
-                out.writeString(each.reason());
+                out.writeInt(each.encodedVersion());
+                out.writeString(each.encodedReason());
             }
         });
     }

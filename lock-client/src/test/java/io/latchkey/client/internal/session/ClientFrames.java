@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.session;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
@@ -41,7 +42,7 @@ public final class ClientFrames {
                     false,
                     List.of("owner"),
                     ""),
-            SubscribeRequest.acknowledge(1, 2, List.of(new SubscribeRequest.RejectedValue("owner", 3, "why"))));
+            SubscribeRequest.acknowledge(1, 2, List.of(DeliveryRemark.decode("owner", 3, "why"))));
     private static final List<ZkRequest.ResponseReader<?>> READERS = readers();
 
     private ClientFrames() {}

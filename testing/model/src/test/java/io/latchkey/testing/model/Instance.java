@@ -1,6 +1,6 @@
 package io.latchkey.testing.model;
 
-import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.protocol.DeliveryRemark;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class Instance {
     }
 
     boolean hasGrayValue(String key, int grayRelease) {
-        return Objects.equals(versions.get(key), RejectedValue.grayVersion(grayRelease));
+        return Objects.equals(versions.get(key), DeliveryRemark.grayVersion(grayRelease));
     }
 
     void reject(String key, int grayRelease) {
@@ -77,7 +77,7 @@ final class Instance {
     private static JsonObject rejection(String key, int grayRelease) {
         return new JsonObject()
                 .put("key", key)
-                .put("version", RejectedValue.grayVersion(grayRelease))
+                .put("version", DeliveryRemark.grayVersion(grayRelease))
                 .put("reason", "out of range");
     }
 

@@ -3,6 +3,7 @@ package io.latchkey.spring.internal.environment;
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.internal.document.KeyContent;
 import io.latchkey.spring.internal.document.NamespaceReader;
@@ -236,13 +237,13 @@ public final class ImportedNamespace {
     }
 
     /** Returns the keys that are not in use for a reason other than their effect on beans, with the reason. */
-    public Map<String, String> problems(ConfigurableEnvironment environment) {
-        Map<String, String> problems = new HashMap<>();
+    public Map<String, UnusedReason> problems(ConfigurableEnvironment environment) {
+        Map<String, UnusedReason> problems = new HashMap<>();
         MutablePropertySources all = environment.getPropertySources();
         PropertySource<?> anchor = all.get(resource.toString());
         if (anchor != null && !(anchor instanceof NamespaceSource)) {
             // A library such as Jasypt has wrapped the sources that existed at startup, but not those added since.
-            String reason = WhyUnused.RESTART.because(
+            UnusedReason reason = WhyUnused.RESTART.because(
                     anchor.getClass().getSimpleName() + " does not process files that were added after startup");
             for (NamespaceSource source : sources.values()) {
                 PropertyDocument document = source.document();
@@ -253,7 +254,7 @@ public final class ImportedNamespace {
                 }
             }
         }
-        problems.putAll(unreadable);
+        unreadable.forEach((key, reason) -> problems.put(key, WhyUnused.REFUSED.because(reason)));
         return problems;
     }
 

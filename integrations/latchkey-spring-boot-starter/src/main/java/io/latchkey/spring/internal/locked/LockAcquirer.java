@@ -4,7 +4,6 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.spring.Locked;
@@ -80,7 +79,7 @@ final class LockAcquirer {
         }
         if (stopping && lease.isEmpty()) {
             // A task that the shutdown waits for still gets a free lock.
-            lease = lock.tryAcquire(AcquireOptions.within(Duration.ZERO).withMinHold(request.minHold()));
+            lease = lock.tryAcquire(request.options().withWaitAtMost(Duration.ZERO));
         }
         if (lease.isPresent()) {
             return Optional.of(new HeldLock(lock, method, lease.get()));
@@ -96,12 +95,12 @@ final class LockAcquirer {
                         HolderLookup.describe(lock).join());
     }
 
-    private Optional<LockLease> awaitGrant(LockClient client, DLock lock, LockOptions options)
+    private Optional<LockLease> awaitGrant(LockClient client, DLock lock, AcquireOptions options)
             throws InterruptedException {
         try {
             return lock.tryAcquire(options);
         } catch (LockUnavailableException e) {
-            if (!retriesAfterOutage(options.base()) || clients.isLongOutage(client)) {
+            if (!retriesAfterOutage(options) || clients.isLongOutage(client)) {
                 throw e;
             }
             lock.inspect(); // Returns when a server responds.

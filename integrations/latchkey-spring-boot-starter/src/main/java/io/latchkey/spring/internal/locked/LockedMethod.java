@@ -1,7 +1,6 @@
 package io.latchkey.spring.internal.locked;
 
 import io.latchkey.client.AcquireOptions;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.protocol.ZPath;
@@ -181,7 +180,7 @@ final class LockedMethod {
         }
     }
 
-    private static LockOptions withMinHold(AcquireOptions options, String text) {
+    private static AcquireOptions withMinHold(AcquireOptions options, String text) {
         if (text.matches("0*[1-9]\\d*")) { // Spring would take it for milliseconds.
             throw new IllegalArgumentException("minHold must have a unit, such as " + text + "s, but is " + text);
         }
@@ -226,16 +225,15 @@ final class LockedMethod {
     }
 
     /** The lock name and the options of one call. */
-    record Request(LockNames names, AcquireOptions options, Duration minHold) {
+    record Request(LockNames names, AcquireOptions options) {
         /** Returns the options with the time that was spent connecting deducted from the wait. */
-        LockOptions remainingSince(long startNanos) {
+        AcquireOptions remainingSince(long startNanos) {
             Duration wait = options.waitAtMost();
             if (wait == null) {
-                return options.withMinHold(minHold);
+                return options;
             }
             Duration left = wait.minusNanos(MonotonicClock.system().nanos() - startNanos);
-            return options.withWaitAtMost(left.isNegative() ? Duration.ZERO : left)
-                    .withMinHold(minHold);
+            return options.withWaitAtMost(left.isNegative() ? Duration.ZERO : left);
         }
     }
 
@@ -264,8 +262,8 @@ final class LockedMethod {
             });
             parts.addKey(ExpressionKeys.of(value));
         }
-        LockOptions options = withMinHold(waitOptions(textOf(wait, context)), textOf(minHold, context));
-        return new Request(parts.build(), options.base(), options.minHold());
+        AcquireOptions options = withMinHold(waitOptions(textOf(wait, context)), textOf(minHold, context));
+        return new Request(parts.build(), options);
     }
 
     private String textOf(List<Expression> template, EvaluationContext context) {

@@ -1,9 +1,9 @@
 package io.latchkey.spring.internal.locked;
 
+import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.spring.Locked;
@@ -157,7 +157,7 @@ final class ReactiveLocking {
 
     /** Cancelling the result withdraws the request. */
     private CompletableFuture<LockLease> acquire(
-            LockedMethod method, LockClient client, DLock lock, LockOptions options, ContextView context) {
+            LockedMethod method, LockClient client, DLock lock, AcquireOptions options, ContextView context) {
         CompletableFuture<LockLease> result = new CompletableFuture<>();
         boolean stopping =
                 endOnShutdown(result, () -> method.skips() ? new TimeoutException() : method.stoppingException());
@@ -167,7 +167,7 @@ final class ReactiveLocking {
                         lock.throughOutages(),
                         options,
                         result,
-                        () -> LockAcquirer.retriesAfterOutage(options.base()) && !clients.isLongOutage(client));
+                        () -> LockAcquirer.retriesAfterOutage(options) && !clients.isLongOutage(client));
         if (OBSERVATIONS_PRESENT) {
             ReactiveObservations.runInScope(context, start);
         } else {
@@ -184,7 +184,7 @@ final class ReactiveLocking {
     }
 
     private static void attempt(
-            DLock lock, LockOptions options, CompletableFuture<LockLease> result, BooleanSupplier retry) {
+            DLock lock, AcquireOptions options, CompletableFuture<LockLease> result, BooleanSupplier retry) {
         CompletableFuture<LockLease> attempt = lock.acquireAsync(options).toCompletableFuture();
         var unusedResult = result.whenComplete((lease, failure) -> attempt.cancel(false));
         var unusedAttempt = attempt.whenComplete((lease, failure) -> {

@@ -250,9 +250,9 @@ public final class ConfigRefresher implements AutoCloseable {
         reconciler.namespaces.forEach(namespace -> namespace.reinstall(environment));
     }
 
-    /** Merges a per-view map, such as {@link ConfigView#refused}, under full key names. Thread-safe. */
-    Map<String, String> collect(Function<ConfigView, Map<String, String>> reasons) {
-        Map<String, String> all = new TreeMap<>();
+    /** Merges a per-view map, such as {@link ConfigView#unused}, under full key names. Thread-safe. */
+    <T> Map<String, T> collect(Function<ConfigView, Map<String, T>> reasons) {
+        Map<String, T> all = new TreeMap<>();
         for (ConfigView view : views.values()) {
             reasons.apply(view)
                     .forEach((key, reason) ->

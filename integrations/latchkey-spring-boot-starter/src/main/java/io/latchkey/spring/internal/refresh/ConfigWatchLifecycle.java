@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.refresh;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.protocol.HealthReport;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LogRedaction;
@@ -113,9 +114,9 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
     }
 
     /** Returns the keys whose values are not in use, with the reasons. */
-    public Map<String, String> refused() {
+    public Map<String, UnusedReason> unused() {
         ConfigRefresher current = refresher;
-        return current == null ? Map.of() : current.collect(ConfigView::refused);
+        return current == null ? Map.of() : current.collect(ConfigView::unused);
     }
 
     /** Returns the properties that await a restart although a later change of their file is applied, with the reasons. */

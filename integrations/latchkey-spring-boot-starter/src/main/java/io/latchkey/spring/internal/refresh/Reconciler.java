@@ -1,5 +1,6 @@
 package io.latchkey.spring.internal.refresh;
 
+import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.ConfigurationChanged;
 import io.latchkey.spring.internal.beans.BeanGraph;
 import io.latchkey.spring.internal.beans.BeanObserver;
@@ -102,7 +103,8 @@ final class Reconciler {
             writeAll(prepare());
             namespaces.forEach(namespace -> namespace.prune(environment));
             result.putAll(statuses.evaluate(newRound(), targets.all()));
-            rejected.forEach((change, rejection) -> result.put(change.key(), KeyStatus.notInUse(rejection.reason())));
+            rejected.forEach((change, rejection) ->
+                    result.put(change.key(), KeyStatus.notInUse(WhyUnused.REFUSED.because(rejection.reason()))));
             logNewExceptions(earlier);
         });
         return result;

@@ -1,6 +1,7 @@
 package io.latchkey.spring.internal.status;
 
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,8 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
         UNREAD
     }
 
-    /** Classifies a reason by its prefix, as the servers do. */
-    public static KeyStatus notInUse(String reason) {
-        return new KeyStatus(Kind.valueOf(WhyUnused.of(reason).name()), reason);
+    public static KeyStatus notInUse(UnusedReason reason) {
+        return new KeyStatus(Kind.valueOf(reason.kind().name()), reason.text());
     }
 
     /** Returns the more severe status, or this one if both are equally severe. */
@@ -46,7 +46,9 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
         switch (kind) {
             case UNCONFIRMED -> view.markUnconfirmed(key, reason);
             case UNREAD -> view.markUnread(key, reason);
-            default -> view.refuse(key, reason);
+            case REFUSED -> view.refuse(key, reason);
+            case RESTART -> view.refuse(key, new UnusedReason(WhyUnused.RESTART, reason));
+            case OVERRIDDEN -> view.refuse(key, new UnusedReason(WhyUnused.OVERRIDDEN, reason));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.spring.internal.status;
 
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.internal.beans.ReconciliationRound;
 import io.latchkey.spring.internal.document.PropertyDocument;
@@ -40,8 +41,8 @@ final class OverrideDetector {
     }
 
     /** Returns the affected keys of a namespace, with the reasons. */
-    Map<ImportedKey, String> detect(ImportedNamespace namespace) {
-        Map<ImportedKey, String> reasons = new HashMap<>();
+    Map<ImportedKey, UnusedReason> detect(ImportedNamespace namespace) {
+        Map<ImportedKey, UnusedReason> reasons = new HashMap<>();
         Map<String, String> plainKeys = namespace.plainKeys();
         boolean replaced = NamespaceSource.in(round.context.getEnvironment()).stream()
                 .noneMatch(source -> source.namespace.equals(namespace));
@@ -68,7 +69,7 @@ final class OverrideDetector {
     }
 
     /** A library has replaced the source with a copy, which no longer changes. */
-    private @Nullable String whyNotCopied(Definition definition) {
+    private @Nullable UnusedReason whyNotCopied(Definition definition) {
         Winner winner = winner(definition.property());
         ConfigurationProperty copy = winner == null ? null : winner.property();
         return copy != null && String.valueOf(copy.getValue()).equals(definition.value())
@@ -81,7 +82,7 @@ final class OverrideDetector {
      * a start without a gray value, the last change is unknown, and all count except those that a profile-specific file
      * overrides.
      */
-    private @Nullable String whyOverridden(Definition definition, boolean file) {
+    private @Nullable UnusedReason whyOverridden(Definition definition, boolean file) {
         Set<String> changed = lastChanged.get(definition.key());
         if (file && changed != null && !changed.contains(definition.spelling())) {
             return null;
@@ -106,7 +107,7 @@ final class OverrideDetector {
             name = sameKey ? "'" + spelling + "' in the same file" : key.toString();
             remedy = "";
         }
-        return WhyUnused.OVERRIDDEN.because(file ? name + " (" + definition.spelling() + ")" : name) + remedy;
+        return WhyUnused.OVERRIDDEN.because((file ? name + " (" + definition.spelling() + ")" : name) + remedy);
     }
 
     /**

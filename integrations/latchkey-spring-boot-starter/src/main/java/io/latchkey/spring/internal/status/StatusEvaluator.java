@@ -170,7 +170,7 @@ public final class StatusEvaluator {
 
         @Override
         public void restart(PropertySnapshot read, Set<ConfigurationPropertyName> properties, String reason) {
-            stale(read, properties, new KeyStatus(KeyStatus.Kind.RESTART, WhyUnused.RESTART.because(reason)));
+            stale(read, properties, KeyStatus.notInUse(WhyUnused.RESTART.because(reason)));
         }
 
         @Override

@@ -261,6 +261,6 @@ class DeliveryStatusTest extends ApplicationFixture {
         assertThat(put("range.core", "9")).contains(REFUSED);
         assertThat(put("range.max", "9")).contains(APPLIED);
         assertThat(context.getBean(ReconciliationTest.Range.class).core).isEqualTo(9);
-        assertThat(context.getBean(ConfigWatchLifecycle.class).refused()).isEmpty();
+        assertThat(context.getBean(ConfigWatchLifecycle.class).unused()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
+import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.Delivery;
 import io.latchkey.spring.internal.beans.LiveRecordRegistrar;
@@ -176,11 +177,11 @@ class RandomChangesTest {
             boolean liveOnly,
             String when) {
         ConfigWatchLifecycle watch = context.getBean(ConfigWatchLifecycle.class);
-        Map<String, String> notInUse = byKey(watch.refused());
+        Map<String, UnusedReason> notInUse = byKey(watch.unused());
         Map<String, String> unconfirmed = byKey(watch.unconfirmed());
         String description = when + ", not in use " + notInUse + ", unconfirmed " + unconfirmed;
         Set<String> refused = new HashSet<>(notInUse.keySet());
-        refused.removeIf(key -> WhyUnused.of(notInUse.get(key)) != WhyUnused.REFUSED);
+        refused.removeIf(key -> notInUse.get(key).kind() != WhyUnused.REFUSED);
         for (String key : PropertyChanges.union(accepted, published)) {
             if (!refused.contains(key)) {
                 accepted.compute(key, (same, old) -> published.get(key));
@@ -209,9 +210,7 @@ class RandomChangesTest {
         }
         if (liveOnly) {
             assertThat(unconfirmed).as(description).isEmpty();
-            assertThat(notInUse.values())
-                    .as(description)
-                    .noneMatch(reason -> WhyUnused.of(reason) == WhyUnused.RESTART);
+            assertThat(notInUse.values()).as(description).noneMatch(reason -> reason.kind() == WhyUnused.RESTART);
         }
         Map<String, Object> expected = fresh(accepted);
         Map<String, Object> actual = uses(context);
@@ -273,7 +272,7 @@ class RandomChangesTest {
         return name.replace("maxSize", "max-size").replaceAll("\\[\\d]", "");
     }
 
-    private Map<String, String> byKey(Map<String, String> reasons) {
+    private <T> Map<String, T> byKey(Map<String, T> reasons) {
         return reasons.entrySet().stream()
                 .collect(
                         Collectors.toMap(each -> each.getKey().substring(namespace.length() + 1), Map.Entry::getValue));

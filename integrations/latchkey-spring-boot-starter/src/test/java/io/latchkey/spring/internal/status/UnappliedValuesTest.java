@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,7 +144,9 @@ class UnappliedValuesTest {
     }
 
     private static Map<String, String> refused(ConfigurableApplicationContext context) {
-        return context.getBean(ConfigWatchLifecycle.class).refused();
+        return context.getBean(ConfigWatchLifecycle.class).unused().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().text()));
     }
 
     @Test
