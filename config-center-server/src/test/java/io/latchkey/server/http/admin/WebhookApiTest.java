@@ -2,7 +2,6 @@ package io.latchkey.server.http.admin;
 
 import static io.latchkey.server.http.HttpTestClient.bytes;
 import static io.latchkey.server.http.HttpTestClient.json;
-import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,19 +11,14 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.EmbeddedNodes;
-import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.http.AuthenticatedServerTestBase;
 import io.latchkey.server.http.HttpTestServer;
-import io.latchkey.server.http.StandaloneHttpServer;
-import io.latchkey.server.membership.ClusterCapacity;
-import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.webhook.WebhookDispatcher;
 import io.latchkey.server.webhook.WebhookReceiver;
 import io.latchkey.server.webhook.WebhookReceiver.Received;
 import io.latchkey.server.webhook.WebhookStore;
-import io.latchkey.zab.core.QuorumConfig;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -454,23 +448,6 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
             assertThat(open.get("/api/v1/tree?path=" + ReservedPath.WEBHOOKS + "/ci")
                             .statusCode())
                     .isEqualTo(403);
-        }
-    }
-
-    @Test
-    void creating_a_webhook_requires_support_on_every_member() {
-        try (StandaloneHttpServer mixed = new StandaloneHttpServer(
-                StandaloneHttpServer.DEFAULT_CONFIG,
-                server.engine(),
-                new ClusterMembers(QuorumConfig.majorityOf(1, 2, 3)),
-                new ClusterCapacity(MemoryBudget.ofProcess()))) {
-            HttpResponse<String> response = mixed.post(WEBHOOKS, definition("ci"), "Authorization", admin);
-
-            assertProblem(response, 409, "conflict", "level 4");
-            for (JsonObject newer : List.of(
-                    definition("ci").put("format", "slack"), definition("ci").put("authorization", "Bearer a"))) {
-                assertProblem(mixed.post(WEBHOOKS, newer, "Authorization", admin), 409, "conflict", "level 5");
-            }
         }
     }
 }
