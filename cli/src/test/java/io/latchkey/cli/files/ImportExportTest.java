@@ -186,7 +186,7 @@ class ImportExportTest {
 
         assertFails(server.run("export", source, zip.toString()), ExitCode.USAGE, source + "/");
         assertThat(zip).doesNotExist();
-        assertFails(server.run("export", source, dir.resolve("slash").toString()), ExitCode.FAILED, source + "/");
+        assertFails(server.run("export", source, dir.resolve("slash").toString()), ExitCode.USAGE, source + "/");
     }
 
     @Test

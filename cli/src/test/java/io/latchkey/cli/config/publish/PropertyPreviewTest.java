@@ -169,8 +169,8 @@ class PropertyPreviewTest {
 
     @Test
     void file_name_does_not_replace_a_document() throws Exception {
-        assertFails(run("put orders/app.yaml app.yaml"), ExitCode.USAGE, "bare scalar", "--file", "--force");
-        assertFails(run("put orders/app.yaml app.yaml --at 1h"), ExitCode.USAGE, "bare scalar");
+        assertFails(run("put orders/app.yaml app.yaml"), ExitCode.FAILED, "bare scalar", "--file", "--force");
+        assertFails(run("put orders/app.yaml app.yaml --at 1h"), ExitCode.FAILED, "bare scalar");
         assertFails(server.run("put", "orders/new.yaml", file("new.yaml", LIVE)), ExitCode.USAGE, "name of a file");
         assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
         server.runOk("put", KEY, "app.yaml", "--force");

@@ -311,8 +311,8 @@ class HelmChartTest {
             latchkey | podMonitor.enabled=true                                 | podMonitor.tokenSecret must be set
             latchkey | tls.existingSecret=,tls.certManager.issuerRef.kind=A    | issuerRef.name must be set
             latchkey | tls.existingSecret=a,tls.certManager.issuerRef.name=b   | must not both be set
-            latchkey | auth.existingSecret=                                    | patch secret latchkey-auth --type
-            latchkey | tls.existingSecret=                                     | patch secret latchkey-tls --type
+            latchkey | auth.existingSecret=                                    | existingSecret must be set
+            latchkey | tls.existingSecret=                                     | existingSecret must be set
             latchkey | backup.keep=0                                           | keep
             a.b      | replicas=3                                              | choose another release name
             """)
