@@ -115,6 +115,6 @@ visit("links lead to source files and to the Javadoc", DESKTOP, async (page) => 
   await open(page, "reference/java-api.html");
   await page.getByRole("link", { name: "io.latchkey.spring", exact: true }).click();
   await page.getByRole("link", { name: "Locked", exact: true }).first().waitFor();
-  const back = await page.getByRole("link", { name: "Documentation", exact: true }).boundingBox();
-  assert.ok(back && back.y > 0, "the link back to the site is clipped");
+  const back = page.getByRole("link", { name: "Documentation", exact: true });
+  assert.equal(await back.evaluate((link) => getComputedStyle(link).color), "rgb(255, 255, 255)");
 });
