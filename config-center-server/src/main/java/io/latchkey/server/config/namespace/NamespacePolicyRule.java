@@ -195,7 +195,10 @@ public final class NamespacePolicyRule implements WriteRule {
             // One team's review must not prevent the repair of the shared root.
             case Txn.SetAcl set ->
                 !set.path().equals(ConfigKey.ROOT) || !set.acl().equals(Acl.OPEN);
-            case Txn.Delete(String path) -> before.node(path) instanceof ZNode node && node.data() != null;
+            case Txn.Delete(String path) -> {
+                ZNode node = before.node(path);
+                yield node != null && node.data() != null;
+            }
             case Txn.Noop _,
                     Txn.Multi _,
                     Txn.Extended _,
