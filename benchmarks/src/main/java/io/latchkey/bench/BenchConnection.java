@@ -125,7 +125,7 @@ final class BenchConnection {
         in.position(CONNECT_RESPONSE_BYTES);
         pushSupported = in.remaining() >= 2 * Integer.BYTES
                 && in.getInt() == ProtocolExtension.MAGIC
-                && in.getInt() >= ProtocolExtension.PUSH_VERSION;
+                && in.getInt() >= ProtocolExtension.VERSION;
         in.clear();
         channel.configureBlocking(false);
         key = channel.register(selector, SelectionKey.OP_READ, this);
@@ -170,7 +170,11 @@ final class BenchConnection {
 
     private void queue(Request request, byte[] frame) {
         pending.add(request);
-        ByteBuffer.wrap(frame).putInt(ZkRequestFrames.XID_OFFSET, request.xid());
+        write(request.xid(), frame);
+    }
+
+    private void write(int xid, byte[] frame) {
+        ByteBuffer.wrap(frame).putInt(ZkRequestFrames.XID_OFFSET, xid);
         if (out.remaining() < frame.length) {
             ByteBuffer bigger = ByteBuffer.allocate(Math.max(out.capacity() * 2, out.position() + frame.length));
             bigger.put(out.flip());
@@ -229,7 +233,9 @@ final class BenchConnection {
         frame.getLong();
         int error = frame.getInt();
         if (xid == Xid.EVENT || xid == Xid.PUSH) {
-            listener.onEvent(this);
+            if (xid == Xid.EVENT || endsPush(frame)) {
+                listener.onEvent(this);
+            }
             return;
         }
         Request request = pending.poll();
@@ -241,6 +247,18 @@ final class BenchConnection {
         } else if (xid != Xid.PING) {
             listener.onReply(this, request, error, frame);
         }
+    }
+
+    /** Returns the receipt that a fragment requests, if any, and whether it is the last one of its push. */
+    private boolean endsPush(ByteBuffer fragment) throws IOException {
+        fragment.getInt(); // The subscription.
+        if ((fragment.getInt() & ProtocolExtension.RECEIPT) != 0 && !ending) {
+            write(Xid.PUSH, ZkRequestFrames.of(OpCode.PING));
+            flush();
+        }
+        fragment.getInt(); // The offset.
+        int length = fragment.getInt();
+        return fragment.getInt(fragment.position() + length) >= 0; // Only the last fragment has a cursor.
     }
 
     /** Reads from a selector's connections for the given time, or until all are closed. */

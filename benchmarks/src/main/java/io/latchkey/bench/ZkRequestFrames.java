@@ -78,7 +78,7 @@ final class ZkRequestFrames {
             new ConnectRequest(0, 0, timeoutMs, session, password, false).serialize(out, "connect");
             if (extended) {
                 out.writeInt(ProtocolExtension.MAGIC, "magic");
-                out.writeInt(ProtocolExtension.PUSH_VERSION, "version");
+                out.writeInt(ProtocolExtension.VERSION, "version");
                 out.writeInt(0, "more");
             }
         });
@@ -99,6 +99,9 @@ final class ZkRequestFrames {
             out.writeString("bench", "application");
             out.writeString("bench-" + client, "instance");
             out.writeInt(0, "labels");
+            out.writeBool(false, "reload");
+            out.writeInt(0, "heldKeys");
+            out.writeString("", "cursor");
         });
     }
 

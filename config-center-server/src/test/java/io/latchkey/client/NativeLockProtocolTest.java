@@ -170,7 +170,7 @@ class NativeLockProtocolTest {
 
     @Test
     @Tag("trap-07")
-    void permits_with_a_lost_response_are_recovered_on_an_older_server() throws Exception {
+    void permits_with_a_lost_response_are_recovered_on_a_server_without_the_extension() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension(); // for the next connection
         bench.proxy.dropNextReplyTo(FaultProxy.TAKE_PERMITS);
@@ -311,20 +311,16 @@ class NativeLockProtocolTest {
     // ---- Servers without the native protocol
 
     @Test
-    void client_falls_back_to_the_stock_protocol_if_the_leader_rejects_acquire() throws Exception {
+    void acquire_fails_if_a_latchkey_server_rejects_it_as_unknown() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.rejectNext(FaultProxy.ACQUIRE);
-        LockLease lease = client.lock("door").acquire();
-        assertThat(bench.proxy.dropped()).isTrue();
-        assertUses(client, 1, 0);
-        LockLease other = client.lock("other").acquire();
-        assertUses(client, 2, 0); // the client stays with the stock protocol for a while
-        assertThat(get(lease.releaseAsync())).isTrue();
-        assertThat(get(other.releaseAsync())).isTrue();
+
+        assertThatThrownBy(client.lock("door")::acquire).isInstanceOf(LockUnavailableException.class);
+        assertThat(get(client.lock("door").acquire().releaseAsync())).isTrue();
     }
 
     @Test
-    void holders_and_waiters_fall_back_to_watches_on_an_older_server() throws Exception {
+    void holders_and_waiters_fall_back_to_watches_on_a_server_without_the_extension() throws Exception {
         LockLease first = bench.direct().lock("door").acquire();
         LockClient client = bench.behindProxy();
         LockLease held = client.lock("held").acquire();
@@ -346,7 +342,7 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void lock_with_a_lost_response_is_recovered_on_an_older_server() throws Exception {
+    void lock_with_a_lost_response_is_recovered_on_a_server_without_the_extension() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension(); // for the next connection
         bench.proxy.dropNextReplyTo(FaultProxy.ACQUIRE);
@@ -358,7 +354,8 @@ class NativeLockProtocolTest {
     }
 
     @Test
-    void request_queued_while_disconnected_uses_the_stock_protocol_on_an_older_server() throws Exception {
+    void request_queued_while_disconnected_uses_the_stock_protocol_on_a_server_without_the_extension()
+            throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.hideExtension();
         bench.proxy.refuse();

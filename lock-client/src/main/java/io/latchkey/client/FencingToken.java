@@ -82,7 +82,7 @@ public record FencingToken(String lock, long zxid) implements Comparable<Fencing
         }
 
         /**
-         * Keeps a {@code %} that is not followed by two hexadecimal digits, because older clients did not encode names.
+         * Keeps a {@code %} that is not followed by two hexadecimal digits, because stored tokens may have unencoded names.
          */
         static String decode(String encoded) {
             byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);

@@ -62,8 +62,8 @@ public record EntryName(String name, EntryKind kind, int sequence) {
 
     /**
      * Returns whether a segment must not be part of a lock name. A segment that merely ends like an entry, such as
-     * {@code user-lock-1234567890}, is allowed, because its znode shows that it is none. Older releases do not examine the
-     * znode, and a negative number could reorder the parent's queue in them.
+     * {@code user-lock-1234567890}, is allowed, because its znode shows that it is none. Curator does not examine the
+     * znode, and a negative number could reorder the parent's queue for it.
      */
     public static boolean isReserved(String segment) {
         EntryName entry = parse(segment);

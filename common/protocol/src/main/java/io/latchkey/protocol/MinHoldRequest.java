@@ -18,10 +18,7 @@ public record MinHoldRequest(long ms, String key) {
     /** The maximum, 3650 days. */
     public static final long MS_MAX = 3650 * 86_400_000L;
 
-    /**
-     * The {@link LockDelay} in the name of an entry that has a minimum hold and no lock-delay. An older leader deletes
-     * only tombstones with a delay, so any other would block its lock indefinitely after a downgrade.
-     */
+    /** The {@link LockDelay} in the name of an entry that has a minimum hold and no lock-delay. */
     public static final int NOMINAL_DELAY_MS = 1;
 
     private static final Pattern ID = Pattern.compile("([0-9]{1,12}):(.{1,64})");

@@ -7,12 +7,8 @@ package io.latchkey.protocol;
 public final class ProtocolExtension {
     /** "LKEY" in ASCII. */
     public static final int MAGIC = 0x4c4b_4559;
-    /** The newest version. */
+    /** The version that this release speaks. A peer with a lower one is unsupported. */
     public static final int VERSION = 4;
-    /** The first version in which writes can carry an author and comment. */
-    public static final int METADATA_VERSION = 3;
-    /** The first version in which servers push keys. */
-    public static final int PUSH_VERSION = 4;
 
     /** The size of {@link #MAGIC} and the version. */
     public static final int BYTES = 2 * Integer.BYTES;
@@ -41,10 +37,10 @@ public final class ProtocolExtension {
     /** Push flag: nothing follows until the cluster has the keys that the client holds. The frame may name some. */
     public static final int DATA_LOST = 32;
 
-    /** Push flag: the frame has the fragment format, which a subscription requests by sending a cursor. */
+    /** Push flag: set on every push. A frame without it has a format that is no longer supported. */
     public static final int FRAGMENT = 64;
 
-    /** Push flag, with {@link #FRAGMENT}: the client must confirm this frame with a ping whose xid is {@link Xid#PUSH}. */
+    /** Push flag: the client must confirm this frame with a ping whose xid is {@link Xid#PUSH}. */
     public static final int RECEIPT = 128;
 
     /** The maximum number of held keys that a subscription names. */
@@ -52,7 +48,7 @@ public final class ProtocolExtension {
 
     /**
      * The type of the last watch event from a stopping server: it has processed no request to which it has not
-     * responded. Earlier clients ignore unknown types.
+     * responded.
      */
     public static final int STOPPING_EVENT = 1_000;
 

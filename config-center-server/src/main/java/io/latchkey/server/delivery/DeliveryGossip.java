@@ -46,93 +46,63 @@ public final class DeliveryGossip implements PeerGossip {
 
     @Override
     public List<byte[]> pendingMessages(int peer, long link) {
-        List<byte[]> instances = instancesSince(peer, link);
-        List<byte[]> counts = countsSince(peer, link);
-        return counts.isEmpty()
-                ? instances
-                : Stream.concat(instances.stream(), counts.stream()).toList();
+        List<Buffer> entries = new ArrayList<>();
+        addInstances(peer, link, entries);
+        addCounts(peer, link, entries);
+        List<Buffer> pieces = new ArrayList<>();
+        for (Buffer entry : entries) {
+            if (pieces.isEmpty() || pieces.getLast().length() + entry.length() > PeerStatus.BYTES_MAX) {
+                pieces.add(entry);
+            } else {
+                pieces.getLast().appendBuffer(entry);
+            }
+        }
+        return pieces.stream().map(Buffer::getBytes).toList();
     }
 
-    /** Counts travel in separate pieces, because an older server discards the rest of a piece after an unknown entry. */
-    private List<byte[]> countsSince(int peer, long link) {
+    private void addCounts(int peer, long link, List<Buffer> entries) {
         SentCounts sent = sentCounts.get(peer);
         long revision = table.anonymous().revision();
         if (sent != null && sent.link() == link && sent.revision() == revision) {
-            return List.of();
+            return;
         }
         Map<String, Integer> before = sent == null || sent.link() != link ? Map.of() : sent.counts();
         Map<String, Integer> now = table.anonymous().localCounts();
         sentCounts.put(peer, new SentCounts(link, revision, now));
-        List<byte[]> pieces = new ArrayList<>();
-        Buffer piece = Buffer.buffer();
-        for (String namespace : Stream.concat(before.keySet().stream(), now.keySet().stream())
+        Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .distinct()
-                .toList()) {
-            int count = now.getOrDefault(namespace, 0);
-            if (count != before.getOrDefault(namespace, 0)) {
-                piece = append(piece, DeliveryGossipCodec.anonymous(namespace, count), pieces);
-            }
-        }
-        if (piece.length() > 0) {
-            pieces.add(piece.getBytes());
-        }
-        return pieces;
+                .forEach(namespace -> {
+                    int count = now.getOrDefault(namespace, 0);
+                    if (count != before.getOrDefault(namespace, 0)) {
+                        entries.add(DeliveryGossipCodec.anonymous(namespace, count));
+                    }
+                });
     }
 
-    /** Appends an entry to the piece or, if that is full, to a new one. Returns the piece that contains the entry. */
-    private static Buffer append(Buffer piece, Buffer entry, List<byte[]> full) {
-        if (piece.length() + entry.length() <= PeerStatus.BYTES_MAX) {
-            return piece.appendBuffer(entry);
-        }
-        full.add(piece.getBytes());
-        return entry;
-    }
-
-    private List<byte[]> instancesSince(int peer, long link) {
+    private void addInstances(int peer, long link, List<Buffer> entries) {
         PeerCursor before = cursors.get(peer);
         boolean fresh = before == null || before.link() != link;
         long from = fresh || before == null ? 0 : before.change();
         if (!fresh && !table.hasChangedSince(from)) {
-            return List.of();
+            return;
         }
         // While another thread is changing the table, the cursor stays, so the visible changes are sent again later.
         long now = table.changes(from);
-        List<byte[]> pieces = new ArrayList<>();
         if (fresh) {
-            pieces.add(new byte[] {DeliveryGossipCodec.RESET});
+            entries.add(Buffer.buffer().appendByte(DeliveryGossipCodec.RESET));
         }
-        List<DeliveryTable.LocalSubscriber> changed = table.localChangedSince(from);
-        // Identities come first, so that no subscriber is ever listed without its own, and in pieces that older servers
-        // skip.
-        Buffer piece = Buffer.buffer();
-        for (DeliveryTable.LocalSubscriber each : changed) {
-            if (each.joined() > from && each.subscriber().identity().principal() != null) {
-                piece = append(piece, DeliveryGossipCodec.identity(each.subscriber()), pieces);
+        for (DeliveryTable.LocalSubscriber each : table.localChangedSince(from)) {
+            boolean isNew = each.joined() > from;
+            // The identity comes first, so that no subscriber is ever listed without its own.
+            if (isNew && each.subscriber().identity().principal() != null) {
+                entries.add(DeliveryGossipCodec.identity(each.subscriber()));
             }
-        }
-        if (piece.length() > 0) {
-            pieces.add(piece.getBytes());
-            piece = Buffer.buffer();
-        }
-        for (DeliveryTable.LocalSubscriber each : changed) {
-            List<Buffer> more = new ArrayList<>(0);
-            Buffer one = each.joined() > from
-                    ? DeliveryGossipCodec.whole(each.subscriber(), each.receipt(), more)
-                    : DeliveryGossipCodec.receipt(each.subscriber().id(), each.receipt(), more);
-            for (Buffer entry : more) {
-                piece = append(piece, entry, pieces);
-            }
-            if (!more.isEmpty()) { // An older server discards the rest of this piece.
-                pieces.add(piece.getBytes());
-                piece = Buffer.buffer();
-            }
-            piece = append(piece, one, pieces);
-        }
-        if (piece.length() > 0) {
-            pieces.add(piece.getBytes());
+            Buffer entry = isNew
+                    ? DeliveryGossipCodec.whole(each.subscriber(), each.receipt(), entries)
+                    : DeliveryGossipCodec.receipt(each.subscriber().id(), each.receipt(), entries);
+            entries.add(entry);
         }
         cursors.put(peer, new PeerCursor(link, now));
-        return pieces;
     }
 
     @Override
@@ -323,27 +293,26 @@ public final class DeliveryGossip implements PeerGossip {
         private void read(int peer, DeliveryTable table, Map<ConfigSubscriber.Id, SubscriberIdentity> announced) {
             while (in.hasRemaining()) {
                 byte kind = in.get();
-                if (kind == RESET) {
-                    table.forgetPeer(peer);
-                    announced.clear();
-                    overflow.clear();
-                } else if (kind == OVERFLOW) {
-                    overflow.add(entry());
-                } else if (kind == IDENTITY) {
-                    announced.put(new ConfigSubscriber.Id(in.getLong(), in.getInt()), identity());
-                } else if (kind == WHOLE) {
-                    ConfigSubscriber subscriber = new ConfigSubscriber(
-                            in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
-                    SubscriberIdentity identity =
-                            Objects.requireNonNullElse(announced.remove(subscriber.id()), SubscriberIdentity.UNKNOWN);
-                    table.peerUpdate(
-                            peer, subscriber.with(subscriber.client(), identity, subscriber.readable()), receipt());
-                } else if (kind == ANONYMOUS) {
-                    table.anonymous().setPeerCount(peer, text(), in.getInt());
-                } else if (kind == RECEIPT) {
-                    table.peerUpdate(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
-                } else {
-                    throw new IllegalArgumentException("kind " + kind);
+                switch (kind) {
+                    case RESET -> {
+                        table.forgetPeer(peer);
+                        announced.clear();
+                        overflow.clear();
+                    }
+                    case OVERFLOW -> overflow.add(entry());
+                    case IDENTITY -> announced.put(new ConfigSubscriber.Id(in.getLong(), in.getInt()), identity());
+                    case WHOLE -> {
+                        ConfigSubscriber subscriber = new ConfigSubscriber(
+                                in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
+                        SubscriberIdentity identity = Objects.requireNonNullElse(
+                                announced.remove(subscriber.id()), SubscriberIdentity.UNKNOWN);
+                        table.peerUpdate(
+                                peer, subscriber.with(subscriber.client(), identity, subscriber.readable()), receipt());
+                    }
+                    case ANONYMOUS -> table.anonymous().setPeerCount(peer, text(), in.getInt());
+                    case RECEIPT ->
+                        table.peerUpdate(peer, new ConfigSubscriber.Id(in.getLong(), in.getInt()), receipt());
+                    default -> throw new IllegalArgumentException("kind " + kind);
                 }
             }
         }

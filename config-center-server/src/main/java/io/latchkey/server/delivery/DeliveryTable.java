@@ -220,7 +220,6 @@ public final class DeliveryTable {
         peerUpdate.incrementAndGet();
     }
 
-    /** Empty for a server on an earlier version, which does not gossip. */
     private Map<ConfigSubscriber.Id, SubscriberEntry> ofPeer(int peer) {
         return others.computeIfAbsent(peer, id -> new ConcurrentHashMap<>());
     }
@@ -377,20 +376,6 @@ public final class DeliveryTable {
                 Stream.ofNullable(own.get(subscriber.id()))
                         .map(local -> new SubscriberEntry(local.subscriber(), local.receipt(), 0)),
                 others.values().stream().flatMap(known -> Stream.ofNullable(known.get(subscriber.id()))));
-    }
-
-    /** Returns this subscription as it was when it acknowledged exactly this zxid, or null if no server lists that. */
-    public @Nullable ConfigSubscriber acknowledgedAs(ConfigSubscriber subscriber, long zxid) {
-        LocalSubscriber local = own.get(subscriber.id());
-        if (local != null && local.receipt().zxid() == zxid) {
-            return local.subscriber();
-        }
-        return others.values().stream()
-                .map(known -> known.get(subscriber.id()))
-                .filter(entry -> entry != null && entry.receipt().zxid() == zxid)
-                .map(SubscriberEntry::subscriber)
-                .findAny()
-                .orElse(null);
     }
 
     /** Returns how often a peer was lost or has started over, which makes its clients appear disconnected. */

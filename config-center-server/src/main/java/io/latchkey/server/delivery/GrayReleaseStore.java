@@ -34,7 +34,7 @@ public final class GrayReleaseStore {
     private static final String BELOW = ROOT + "/";
     private static final int FORMAT = 1;
 
-    /** Older servers skip this format. They would otherwise ignore the names and serve the values to all instances. */
+    /** The stored format of a gray release that lists instance names. */
     private static final int FORMAT_WITH_INSTANCES = 2;
 
     private static final String PROMOTED = "promoted";
@@ -61,9 +61,15 @@ public final class GrayReleaseStore {
         Set<String> touched = Set.of();
         for (Change change : changes) {
             // Every change to a gray release also sets the data of its folder.
-            String path = change instanceof Change.DataChanged c
-                    ? c.path()
-                    : change instanceof Change.Created c ? c.path() : "";
+            String path = switch (change) {
+                case Change.DataChanged changed -> changed.path();
+                case Change.Created created -> created.path();
+                case Change.Deleted _,
+                        Change.AclChanged _,
+                        Change.SessionOpened _,
+                        Change.SessionAttached _,
+                        Change.SessionClosed _ -> "";
+            };
             if (path.startsWith(BELOW) && path.indexOf('/', BELOW.length()) < 0) {
                 touched = touched.isEmpty() ? new HashSet<>() : touched;
                 touched.add(path.substring(BELOW.length()));

@@ -78,7 +78,7 @@ public record HeldKeys(List<String> names) {
     }
 
     /** Returns whether the cluster started from a backup or an import, by any release. */
-    public static boolean isRestored(DataTree tree) {
+    private static boolean isRestored(DataTree tree) {
         return RestoreMarker.invalidatesCache(tree, 1);
     }
 

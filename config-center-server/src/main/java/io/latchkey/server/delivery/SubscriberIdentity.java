@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authenticated identity of a subscriber. Unlike its instance name, the subscriber cannot choose it.
  *
- * @param principal null if the subscriber's server runs an earlier release, which does not report it
+ * @param principal null until the subscriber is authenticated
  * @param clientPortCaller the IDs that ACLs are checked against, or null for a subscriber over HTTP
  */
 public record SubscriberIdentity(

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param scope a hash of the gray values and the permissions with which the values were selected
  * @param complete whether the client's values are those of one point in time
  * @param afterKey the last key of a snapshot that has more pages; otherwise empty
- * @param held null if unknown, as in an incomplete HTTP cursor or one of an earlier release
+ * @param held null if unknown, as in an incomplete HTTP cursor
  */
 public record SubscriptionCursor(
         long zxid,
@@ -39,7 +39,7 @@ public record SubscriptionCursor(
     private static final Pattern FORMAT = Pattern.compile(
             "(\\d{1,18})(?:~(\\d{1,18})~([\\w-]{0,8000}))?\\.([0-9a-f]{1,16})\\.([01])\\.(.*)", Pattern.DOTALL);
 
-    /** Encoded among the keys as an invalid name, which servers of earlier releases skip. */
+    /** Encoded among the keys as an invalid name. */
     private static final Pattern RELEASE_TIME = Pattern.compile("/(\\d{1,18})");
 
     /**

@@ -10,7 +10,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
 import java.util.ArrayDeque;
@@ -52,7 +51,6 @@ final class ReplyStream {
 
     private static final int START_BYTES = 512;
     private static final int HELD_BYTES = 128;
-    private static final int SMALL_SEND_BUFFER_BYTES = 16 << 10;
 
     /** Gathered bytes are sent before the end of the turn above this size, so that a slow client is noticed early. */
     private static final int GATHERED_BYTES_MAX = 64 << 10;
@@ -254,11 +252,6 @@ final class ReplyStream {
     long progress() {
         ChannelOutboundBuffer sending = channel.unsafe().outboundBuffer();
         return (completedWrites << Integer.SIZE) + (sending == null ? 0 : sending.currentProgress());
-    }
-
-    /** Limits the socket's buffer, which the operating system otherwise grows to megabytes. */
-    void shrinkSendBuffer() {
-        channel.config().setOption(ChannelOption.SO_SNDBUF, SMALL_SEND_BUFFER_BYTES);
     }
 
     /** Ends a turn. */

@@ -50,8 +50,6 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private static final int HEADER_BYTES = 8;
     /** The memory of an event, excluding its path. */
     private static final int EVENT_BYTES = 128;
-    /** The memory of a push, excluding its keys and values. */
-    private static final int PUSH_BYTES = 64;
 
     private static final ClientRequest DISK_LOW = new ClientRequest.RejectedRequest(ErrorCode.NOT_READ_ONLY, false);
     private static final ClientRequest MALFORMED_VALUE =
@@ -68,7 +66,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private final ReadScopeCache reads = new ReadScopeCache();
     private long sessionId;
     private long attachment;
-    private int extension;
+    private boolean extended;
     private boolean readOnly;
     private boolean firstRequest = true;
     private int timeoutMs;
@@ -95,10 +93,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /**
      * Binds the session to this connection.
      *
-     * @param extension the negotiated version of the Latchkey extension, or 0 for none
+     * @param extended whether the connection has negotiated the Latchkey extension
      */
-    void begin(Session session, int extension) {
-        this.extension = extension;
+    void begin(Session session, boolean extended) {
+        this.extended = extended;
         sessionId = session.id();
         timeoutMs = session.timeoutMs();
         attachment = session.attachment();
@@ -108,7 +106,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** Binds the session to this connection for as long as the server has no leader. */
     void beginReadOnly(Session session) {
         readOnly = true;
-        begin(session, 0);
+        begin(session, false);
     }
 
     boolean isReadOnly() {
@@ -148,7 +146,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public ClientReadFilter readFilter() {
-        return new ClientReadFilter(reads.scope(loop.policy(), caller()), caller(), extension > 0);
+        return new ClientReadFilter(reads.scope(loop.policy(), caller()), caller(), extended);
     }
 
     /** Returns the visibility of a znode that follows from the client's write permission. */
@@ -170,7 +168,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** Closes the connection of a stopping server once every accepted request has its response. */
     void closeIfDrained() {
         if (loop.isDraining() && connection.isOpen() && order.isIdle()) {
-            if (extension > 0) {
+            if (extended) {
                 replies.event(0, EVENT_BYTES, ReplyCodec::stopping);
             }
             closeAfterReplies("this server is shutting down");
@@ -197,7 +195,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         ClientRequest request = admit(
                 reportsLoss(xid, type)
                         ? new ClientRequest.CloseSession(sessionId, true)
-                        : resolved(RequestCodec.decode(type, frame, sessionId, extension > 0)));
+                        : resolved(RequestCodec.decode(type, frame, sessionId, extended)));
         firstRequest = false;
         if (request instanceof ClientRequest.Auth r) {
             auth.handle(xid, r);
@@ -226,12 +224,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     /**
-     * Returns whether a request closes a session whose locks the client has lost. Earlier Latchkey clients do not mark
-     * it, but a holder that continues its session always rejoins its queues before it can close the session.
+     * Returns whether a request closes a session whose locks the client has lost. An unmarked close as the first
+     * request counts too, because a holder that continues its session always rejoins its queues first.
      */
     private boolean reportsLoss(int xid, int type) {
         return type == OpCode.CLOSE_SESSION.type()
-                && (xid == Xid.CLOSE_AFTER_LOSS || (xid != Xid.CLOSE_WITHOUT_LOSS && extension > 0 && firstRequest));
+                && (xid == Xid.CLOSE_AFTER_LOSS || (xid != Xid.CLOSE_WITHOUT_LOSS && extended && firstRequest));
     }
 
     /** Rejects values that do not match their declared format. */
@@ -383,7 +381,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public void onEntry(LockEntry entry, long zxid) {
-        if (entry.state().isSupportedBy(extension) && mayNotify()) {
+        if (mayNotify()) {
             replies.event(zxid, EVENT_BYTES + entry.path().length(), out -> out.entry(zxid, entry));
             loop.scheduleTurnEnd(connection);
         }
@@ -417,14 +415,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     @Override
-    public void push(int id, int flags, long zxid, byte[] keys) {
-        pushed = true;
-        replies.event(zxid, PUSH_BYTES + keys.length, keys, out -> out.push(zxid, id, flags, keys));
-        loop.scheduleTurnEnd(connection);
-    }
-
-    @Override
-    public void pushPaced(int id, int flags, long zxid, List<byte[]> segments, String cursor) {
+    public void push(int id, int flags, long zxid, List<byte[]> segments, String cursor) {
         pushed = true;
         if (pushes == null) {
             pushes = new PushStream(replies, loop.memory, new PushWindow(connection::nanos, timeoutMs));
@@ -454,8 +445,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     @Override
-    public void shrinkSendBuffer() {
-        replies.shrinkSendBuffer();
+    public void warn(String reason) {
+        loop.warn("subscription", "Rejecting a subscription of " + connection.addressAndPort() + ": " + reason);
     }
 
     @Override

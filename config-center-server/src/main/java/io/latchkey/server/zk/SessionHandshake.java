@@ -144,9 +144,7 @@ final class SessionHandshake implements ReplyHandle {
      */
     private void rejectRevokedSession() {
         Session session = loop.view().tree().session(request.sessionId());
-        if (request.extension() == 0
-                || session == null
-                || !MessageDigest.isEqual(session.password(), request.password())) {
+        if (!request.extended() || session == null || !MessageDigest.isEqual(session.password(), request.password())) {
             rejectSession();
             return;
         }

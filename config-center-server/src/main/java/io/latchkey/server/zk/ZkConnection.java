@@ -270,7 +270,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     /** Accepts the connect request, and binds the session to this connection. */
     void opened(Session session, ConnectFrame request) {
         enter(ConnectionPhase.OPEN);
-        processor.begin(session, request.extension());
+        processor.begin(session, request.extended());
         stats.opened(session.id(), session.timeoutMs());
         loop.opened(this);
         request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());

@@ -50,9 +50,9 @@ class DeliveryGossipTest {
         assertThat(firstGossip.pendingMessages(2, LINK))
                 .as("no update is sent twice")
                 .isEmpty();
-        assertThat(firstGossip.pendingMessages(2, LINK + 1))
-                .as("a new link receives the full state")
-                .hasSize(2);
+        secondGossip.onPeerLost(1);
+        firstGossip.pendingMessages(2, LINK + 1).forEach(message -> secondGossip.onMessage(1, message));
+        assertThat(only(second)).as("a new link receives the full state").isEqualTo(only(first));
     }
 
     @Test
@@ -85,10 +85,7 @@ class DeliveryGossipTest {
         assertThat(only(second).presence()).isEqualTo(SubscriberPresence.CONNECTED);
     }
 
-    /**
-     * Servers of earlier releases send no delivery gossip. The link's other listeners must still be notified of the
-     * loss.
-     */
+    /** The link's other listeners must still be notified of the loss. */
     @Test
     void loss_of_a_peer_that_sent_no_gossip_is_tolerated() {
         secondGossip.onPeerLost(1);

@@ -111,7 +111,7 @@ class ClientPortPermissionsTest {
     @Test
     void unknown_token_fails_authentication_and_closes_the_connection() throws Exception {
         try (RawClient client = new RawClient(node.port())) {
-            client.connectExtended(0, 0, new byte[16], 1);
+            client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
             String revoked = TokenFormat.generate(RANDOM).text();
             assertThat(client.call(OpCode.AUTH, auth(revoked)).err()).isEqualTo(ErrorCode.AUTH_FAILED.code());
             client.expectClosed();
@@ -131,7 +131,7 @@ class ClientPortPermissionsTest {
 
     private static boolean isDenied(OpCode op, String token) throws Exception {
         try (RawClient client = new RawClient(node.port())) {
-            client.connectExtended(0, 0, new byte[16], 1);
+            client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
             if (token != null) {
                 assertThat(client.call(OpCode.AUTH, auth(token)).err()).isZero();
             }
@@ -146,7 +146,8 @@ class ClientPortPermissionsTest {
             }
             RawClient.Reply reply = client.read();
             if (op == OpCode.FOLLOW && reply.err() == 0) { // A denied subscription stays open, so that it can recover.
-                return ByteBuffer.wrap(client.read().body()).getInt(Integer.BYTES) == ProtocolExtension.DENIED;
+                return ByteBuffer.wrap(client.read().body()).getInt(Integer.BYTES)
+                        == (ProtocolExtension.DENIED | ProtocolExtension.FRAGMENT);
             }
             return reply.err() == ErrorCode.NO_AUTH.code() || containsError(reply.body(), ErrorCode.NO_AUTH);
         }

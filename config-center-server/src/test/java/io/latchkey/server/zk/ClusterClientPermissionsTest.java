@@ -11,6 +11,7 @@ import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.ThreeServerTestBase;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
@@ -166,7 +167,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     /** Returns the response without its random parts. */
     private String response(int id, OpCode op, String path) throws IOException {
         try (RawClient client = new RawClient(clientPort(id))) {
-            client.connectExtended(0, 0, new byte[16], 1);
+            client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
             client.send(op, NoPermissionsTest.probe(op, path).body());
             client.send(OpCode.CLOSE_SESSION);
             RawClient.Reply reply = client.read();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
@@ -12,7 +13,6 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +48,7 @@ class LeaderPreferenceTest {
     }
 
     private ByteBuffer connect(int flags) throws IOException {
-        return ByteBuffer.wrap(client.connectExtended(0, 0, new byte[16], 2, flags));
+        return ByteBuffer.wrap(client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, flags));
     }
 
     private void connectDuringElection() throws IOException {
@@ -86,7 +86,8 @@ class LeaderPreferenceTest {
             ByteBuffer response;
             do {
                 try (RawClient again = new RawClient(node.port())) {
-                    response = ByteBuffer.wrap(again.connectExtended(0, sessionId, new byte[16], 2, SEEKS_LEADER));
+                    response = ByteBuffer.wrap(
+                            again.connectExtended(0, sessionId, new byte[16], ProtocolExtension.VERSION, SEEKS_LEADER));
                 }
                 connecting.add(new RawClient(node.port()));
             } while (flags(response) != 0 && connecting.size() < 10 * ConnectionLimiter.SURGE_CONNECTIONS);
@@ -97,20 +98,6 @@ class LeaderPreferenceTest {
                 each.close();
             }
         }
-    }
-
-    @Test
-    void standby_request_of_an_earlier_client_is_rejected_and_leaves_its_session_alone() throws IOException {
-        ConnectResponse session = client.connect(0, new byte[16], TestNode.LONG_SESSION_MS);
-
-        try (RawClient standby = new RawClient(node.port())) {
-            standby.sendStandbyRequest(session.getSessionId(), session.getPasswd(), 0);
-            assertThat(flags(ByteBuffer.wrap(standby.readFrame()))).isZero();
-            standby.expectClosed();
-        }
-
-        assertThat(client.call(OpCode.EXISTS, new ExistsRequest("/", false)).err())
-                .isZero();
     }
 
     @Test

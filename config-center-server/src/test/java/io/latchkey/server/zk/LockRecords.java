@@ -86,6 +86,17 @@ final class LockRecords {
 
     /** Subscribes to keys; see {@code SubscribeRequest} in the lock client. */
     static Record follow(int id, String path, long held, String application) {
+        return follow(id, path, held, application, "");
+    }
+
+    static Record follow(int id, String path, long held, String application, String cursor) {
+        return new Written(out -> {
+            followWithoutCursor(id, path, held, application).serialize(out, "follow");
+            out.writeString(cursor, "cursor");
+        });
+    }
+
+    static Record followWithoutCursor(int id, String path, long held, String application) {
         return new Written(out -> {
             out.writeInt(id, "id");
             out.writeString(path, "path");
@@ -94,14 +105,7 @@ final class LockRecords {
             out.writeString(application, "application");
             out.writeString(application + "-1", "instance");
             out.writeInt(0, "labels");
-        });
-    }
-
-    /** As sent by a client that names its held keys but has no cursor. */
-    static Record followInNewSession(int id, String path, long held, String application) {
-        return new Written(out -> {
-            follow(id, path, held, application).serialize(out, "follow");
-            out.writeBool(true, "reload");
+            out.writeBool(false, "reload");
             out.writeInt(0, "heldKeys");
         });
     }

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.zk.LockRecords.Entry;
 import io.latchkey.server.zk.LockRecords.NewEntry;
 import io.latchkey.server.zk.codec.Records;
@@ -90,14 +91,14 @@ class LockWireTest {
 
     private Client connect(long session, byte[] password) throws IOException {
         RawClient raw = new RawClient(node.port());
-        byte[] handshake = raw.connectExtended(0, session, password, 1);
-        assertThat(handshake).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES);
+        byte[] handshake = raw.connectExtended(0, session, password, ProtocolExtension.VERSION, 0);
+        assertThat(handshake).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES + Integer.BYTES);
         ConnectResponse response = new ConnectResponse();
         ByteArrayInputStream in = new ByteArrayInputStream(handshake);
         response.deserialize(BinaryInputArchive.getArchive(in), "reply");
         DataInputStream rest = new DataInputStream(in);
         assertThat(rest.readInt()).isEqualTo(0x4c4b4559);
-        assertThat(rest.readInt()).isEqualTo(1);
+        assertThat(rest.readInt()).isEqualTo(4);
         return new Client(raw, response.getSessionId(), response.getPasswd());
     }
 
@@ -125,22 +126,23 @@ class LockWireTest {
     }
 
     @Test
-    void lower_extension_version_is_negotiated_and_a_malformed_extension_is_rejected() throws IOException {
+    void later_extension_version_is_lowered_and_an_earlier_or_malformed_one_is_rejected() throws IOException {
         try (RawClient later = new RawClient(node.port());
-                RawClient zero = new RawClient(node.port());
+                RawClient earlier = new RawClient(node.port());
                 RawClient truncated = new RawClient(node.port());
                 RawClient malformed = new RawClient(node.port())) {
             byte[] handshake = later.connectExtended(0, 0, new byte[16], 7, SEEKS_LEADER, 99);
             assertThat(handshake).hasSize(HANDSHAKE_BYTES + EXTENSION_BYTES + Integer.BYTES);
             assertThat(handshake)
                     .endsWith(0, 0, 0, 4, 0, 0, 0, 0); // the version, and no flags because the server is the leader
-            assertThat(zero.connectExtended(0, 0, new byte[16], 0)).hasSize(HANDSHAKE_BYTES);
+            assertThatThrownBy(() -> earlier.connectExtended(0, 0, new byte[16], 3, 0))
+                    .isInstanceOf(EOFException.class);
             byte[] request =
                     Records.bytes(new org.apache.zookeeper.proto.ConnectRequest(0, 0, 30_000, 0, new byte[16], false));
             malformed.sendFrame(java.util.Arrays.copyOf(request, request.length + EXTENSION_BYTES));
             malformed.expectClosed();
-            assertThatThrownBy(() -> truncated.connectExtended(0, 0, new byte[16], 2))
-                    .as("version 2 has flags")
+            assertThatThrownBy(() -> truncated.connectExtended(0, 0, new byte[16], 4))
+                    .as("the flags are missing")
                     .isInstanceOf(EOFException.class);
         }
     }
@@ -184,22 +186,23 @@ class LockWireTest {
     }
 
     @Test
-    void kazoo_conflict_is_pushed_only_to_protocol_version_4_or_later() throws IOException {
+    void kazoo_conflict_is_pushed_for_every_entry() throws IOException {
         try (RawClient current = new RawClient(node.port());
-                Client earlier = open()) {
+                Client other = open()) {
             current.connectExtended(0, 0, new byte[16], 4, 0);
             Entry held = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
                     .get(0);
-            Entry waiter = earlier.acquireEntries(acquire(0, mutex("/locks/k"))).get(0);
-            earlier.call(
-                    OpCode.CREATE,
-                    new CreateRequest("/locks/k/a__lock__", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
+            Entry waiter = other.acquireEntries(acquire(0, mutex("/locks/k"))).get(0);
+            other.raw()
+                    .send(
+                            OpCode.CREATE,
+                            new CreateRequest("/locks/k/a__lock__", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
+            assertThat(pushed(other.raw().read())).isEqualTo(new Entry(waiter.path(), waiter.czxid(), BESIDE_KAZOO));
             assertThat(pushed(current.read())).isEqualTo(new Entry(held.path(), held.czxid(), BESIDE_KAZOO));
             Entry late = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
                     .get(0);
             assertThat(pushed(current.read())).isEqualTo(new Entry(late.path(), late.czxid(), BESIDE_KAZOO));
             assertThat(waiter.state()).isEqualTo(QUEUED);
-            assertNoPush(earlier);
         }
     }
 
@@ -444,7 +447,7 @@ class LockWireTest {
         }
     }
 
-    /** Released Java clients do this after their own deadline. The lock-delay shows that the session has expired. */
+    /** The lock-delay shows that the session has expired. */
     @Test
     void session_that_is_resumed_only_to_be_closed_expires() throws IOException {
         for (boolean rejoins : new boolean[] {false, true}) {

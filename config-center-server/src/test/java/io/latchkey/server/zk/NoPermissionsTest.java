@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.tree.Acl;
@@ -125,7 +126,7 @@ class NoPermissionsTest {
             for (String path : ROOTS) {
                 for (OpCode op : OpCode.values()) {
                     try (RawClient client = new RawClient(node.port())) {
-                        client.connectExtended(0, 0, new byte[16], 1);
+                        client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
                         expectNothing(client, op, probe(op, path));
                     }
                 }

@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
@@ -21,6 +22,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -44,26 +47,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A subscriber receives the current values and then every change, in commit order. */
 class PushTest {
-    private static final int FIRST = 1;
+    private static final int FIRST = ProtocolExtension.FIRST | ProtocolExtension.CHECKED;
     private static final int LAST = 2;
     private static final int FOLLOWING = 4;
 
     private TestNode node;
     private RawClient writer;
 
-    private record Key(String name, int version, @Nullable String value) {
+    record Key(String name, int version, @Nullable String value) {
         @Override
         public String toString() {
             return name + "@" + version + "=" + value;
         }
     }
 
-    private record Push(long zxid, int id, int flags, List<Key> keys) {}
+    record Push(long zxid, int id, int flags, List<Key> keys, String cursor) {}
 
     @BeforeEach
     void start() throws IOException {
@@ -98,20 +99,42 @@ class PushTest {
         return client;
     }
 
-    private static Push subscribe(RawClient client, String path, long held) throws IOException {
-        int xid = client.send(OpCode.FOLLOW, LockRecords.follow(1, path, held, "shop"));
+    private static Push subscribe(RawClient client, String path, @Nullable Push held) throws IOException {
+        int xid = client.send(
+                OpCode.FOLLOW,
+                held == null
+                        ? LockRecords.follow(1, path, -1, "shop")
+                        : LockRecords.follow(1, path, held.zxid(), "shop", held.cursor()));
         RawClient.Reply reply = client.read();
         assertThat(reply.xid()).isEqualTo(xid);
         assertThat(reply.err()).isZero();
         return push(client);
     }
 
-    private static Push push(RawClient client) throws IOException {
-        RawClient.Reply reply = client.read();
-        assertThat(reply.xid()).isEqualTo(Xid.PUSH);
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(reply.body()))) {
+    /** Reads the fragments of one push, and returns the receipts that they request. */
+    static Push push(RawClient client) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        while (true) {
+            RawClient.Reply reply = client.read();
+            assertThat(reply.xid()).isEqualTo(Xid.PUSH);
+            FieldReader in = new FieldReader(reply.body(), 0, reply.body().length);
             int id = in.readInt();
             int flags = in.readInt();
+            assertThat(in.readInt()).as("offset").isEqualTo(all.size());
+            all.writeBytes(Objects.requireNonNull(in.readBuffer()));
+            if ((flags & ProtocolExtension.RECEIPT) != 0) {
+                client.sendFrame(RawClient.request(Xid.PUSH, OpCode.PING.type()));
+            }
+            byte[] cursor = in.readBuffer();
+            if (cursor != null) {
+                return decode(reply, id, flags, all.toByteArray(), new String(cursor, StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private static Push decode(RawClient.Reply reply, int id, int flags, byte[] bytes, String cursor)
+            throws IOException {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             List<Key> keys = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
                 String name = new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
@@ -121,7 +144,8 @@ class PushTest {
                 keys.add(new Key(
                         name, version, length < 0 ? null : new String(in.readNBytes(length), StandardCharsets.UTF_8)));
             }
-            return new Push(reply.zxid(), id, flags, keys);
+            return new Push(
+                    reply.zxid(), id, flags & ~(ProtocolExtension.FRAGMENT | ProtocolExtension.RECEIPT), keys, cursor);
         }
     }
 
@@ -129,7 +153,7 @@ class PushTest {
     void subscriber_receives_current_values_and_then_each_change() throws Exception {
         create("/config/shop/a", "1");
         try (RawClient client = subscriber()) {
-            Push all = subscribe(client, "/config/shop", -1);
+            Push all = subscribe(client, "/config/shop", null);
             assertThat(all.flags()).isEqualTo(FIRST | LAST);
             assertThat(all.keys()).hasToString("[a@1=1]");
             set("/config/shop/a", "2");
@@ -147,7 +171,7 @@ class PushTest {
     void changes_of_one_multi_arrive_in_one_push() throws Exception {
         create("/config/shop/a", "1");
         try (RawClient client = subscriber()) {
-            subscribe(client, "/config/shop", -1);
+            subscribe(client, "/config/shop", null);
             writer.call(
                     OpCode.MULTI,
                     new MultiOperationRecord(List.of(
@@ -165,9 +189,9 @@ class PushTest {
     void resubscribing_delivers_only_the_keys_that_changed() throws Exception {
         create("/config/shop/a", "1");
         create("/config/shop/b", "1");
-        long held;
+        Push held;
         try (RawClient client = subscriber()) {
-            held = subscribe(client, "/config/shop", -1).zxid();
+            held = subscribe(client, "/config/shop", null);
         }
         set("/config/shop/a", "2");
         set("/config/shop/a", "3");
@@ -181,9 +205,9 @@ class PushTest {
     @Test
     void resubscribing_without_changes_delivers_an_empty_push() throws Exception {
         create("/config/shop/a", "1");
-        long held;
+        Push held;
         try (RawClient client = subscriber()) {
-            held = subscribe(client, "/config/shop", -1).zxid();
+            held = subscribe(client, "/config/shop", null);
         }
         try (RawClient client = subscriber()) {
             Push nothing = subscribe(client, "/config/shop", held);
@@ -202,9 +226,9 @@ class PushTest {
     void resubscribing_never_exposes_a_partial_release() throws Exception {
         create("/config/shop/a", "1");
         create("/config/shop/b", "1");
-        long held;
+        Push held;
         try (RawClient client = subscriber()) {
-            held = subscribe(client, "/config/shop", -1).zxid();
+            held = subscribe(client, "/config/shop", null);
         }
         writer.call(
                 OpCode.MULTI,
@@ -225,9 +249,9 @@ class PushTest {
     @Test
     void resubscribing_after_history_was_pruned_delivers_a_full_snapshot() throws Exception {
         create("/config/shop/stays", "1");
-        long held;
+        Push held;
         try (RawClient client = subscriber()) {
-            held = subscribe(client, "/config/shop", -1).zxid();
+            held = subscribe(client, "/config/shop", null);
         }
         for (int i = 0; i < 4; i++) { // exceeds the retained history of deleted keys
             create("/config/shop/gone" + i, "1");
@@ -240,16 +264,16 @@ class PushTest {
         }
     }
 
-    /** Such a client would drop every key that a full set omits. */
     @Test
-    void client_of_an_earlier_release_receives_no_full_set_from_a_cluster_that_lost_its_data() throws Exception {
+    void subscription_in_a_format_without_a_cursor_is_rejected() throws Exception {
+        create("/config/shop/a", "1");
         try (RawClient client = subscriber()) {
-            assertThat(subscribe(client, "/config/lost", 100L << 32).flags()).isEqualTo(ProtocolExtension.DATA_LOST);
-            create("/config/lost", null);
-            create("/config/lost/a", "1");
-            Push added = push(client);
-            assertThat(added.flags()).isEqualTo(LAST);
-            assertThat(added.keys()).hasToString("[a@1=1]");
+            assertThat(client.call(OpCode.FOLLOW, LockRecords.followWithoutCursor(1, "/config/shop", -1, "shop"))
+                            .err())
+                    .isEqualTo(ErrorCode.UNIMPLEMENTED.code());
+            assertThat(client.call(OpCode.SYNC, new SyncRequest("/")).err())
+                    .as("no push precedes the response")
+                    .isZero();
         }
     }
 
@@ -273,13 +297,13 @@ class PushTest {
         ConfigKey key = new ConfigKey("shop", "a");
         List<GrayRelease.Item> other =
                 List.of(new GrayRelease.Item(key, "2".getBytes(StandardCharsets.UTF_8), GrayRelease.Item.ANY));
-        long held;
+        Push held;
         try (RawClient client = subscriber()) {
-            subscribe(client, "/config/shop", -1);
+            subscribe(client, "/config/shop", null);
             change(new GrayWrite.Start("shop", localhostOnly, 0, other, 0));
             Push gray = push(client);
             assertThat(gray.keys()).hasToString("[a@-2=2]");
-            held = gray.zxid();
+            held = gray;
         }
         change(new GrayWrite.Abort("shop", 1));
         try (RawClient client = subscriber()) {
@@ -287,40 +311,24 @@ class PushTest {
         }
     }
 
-    private long loadAndAcknowledge() throws IOException {
-        try (RawClient client = subscriber()) {
-            long held = subscribe(client, "/config/shop", -1).zxid();
-            client.call(OpCode.TAKEN, LockRecords.taken(1, held));
-            return held;
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void client_without_a_cursor_resumes_in_a_new_session_only_from_a_zxid_that_it_acknowledged_here(
-            boolean acknowledged) throws Exception {
-        create("/config/shop/a", "1");
-        long held = loadAndAcknowledge() - (acknowledged ? 0 : 1);
-        create("/config/shop/b", "1");
-        try (RawClient client = subscriber()) {
-            client.call(OpCode.FOLLOW, LockRecords.followInNewSession(1, "/config/shop", held, "shop"));
-            assertThat(push(client).keys()).hasToString(acknowledged ? "[b@1=1]" : "[a@1=1, b@1=1]");
-        }
-    }
-
     @Test
     @EnabledOnOs(OS.LINUX) // Has a second loopback address.
-    void canary_without_a_cursor_loses_its_gray_values_when_it_returns_from_another_address() throws Exception {
+    void canary_loses_its_gray_values_when_it_returns_from_another_address() throws Exception {
         create("/config/shop/a", "1");
         List<GrayRelease.Item> items = Stream.of("a", "new")
                 .map(key -> new GrayRelease.Item(new ConfigKey("shop", key), new byte[] {'2'}, GrayRelease.Item.ANY))
                 .toList();
         change(new GrayWrite.Start(
                 "shop", new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL), 0, items, 0));
-        long held = loadAndAcknowledge();
+        Push held;
+        try (RawClient client = subscriber()) {
+            held = subscribe(client, "/config/shop", null);
+        }
         try (RawClient client = new RawClient(node.port(), InetAddress.getByName("127.0.0.2"))) {
             client.connectExtended(0, 0, new byte[16], FOLLOWING, 0);
-            assertThat(subscribe(client, "/config/shop", held).keys()).hasToString("[new@0=null, a@1=1]");
+            Push all = subscribe(client, "/config/shop", held);
+            assertThat(all.flags()).isEqualTo(FIRST | LAST);
+            assertThat(all.keys()).hasToString("[a@1=1]");
         }
     }
 
@@ -330,7 +338,7 @@ class PushTest {
         create("/config/shop/db/url", "1");
         create("/config/shop/dbx", "1");
         try (RawClient client = subscriber()) {
-            assertThat(subscribe(client, "/config/shop/db", -1).keys()).hasToString("[db/url@1=1]");
+            assertThat(subscribe(client, "/config/shop/db", null).keys()).hasToString("[db/url@1=1]");
             set("/config/shop/dbx", "2");
             set("/config/shop/db/url", "2");
             assertThat(push(client).keys()).hasToString("[db/url@2=2]");
@@ -379,7 +387,7 @@ class PushTest {
             assertThat(client.call(OpCode.FOLLOW, LockRecords.follow(1, "/locks/a", -1, "shop"))
                             .err())
                     .isEqualTo(ErrorCode.BAD_ARGUMENTS.code());
-            subscribe(client, "/config/shop", -1);
+            subscribe(client, "/config/shop", null);
             assertThat(client.call(OpCode.UNFOLLOW, LockRecords.unfollow(1)).err())
                     .isZero();
             set("/config/shop/a", "2");

@@ -20,13 +20,16 @@ class QueuedSubscriptionTest {
     void subscription_receives_one_response() throws IOException {
         try (TestNode node = TestNode.start();
                 RawClient client = new RawClient(node.port())) {
-            client.connectExtended(0, 0, new byte[16], ProtocolExtension.PUSH_VERSION, 0);
+            client.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
             long held = client.call(OpCode.SYNC, new SyncRequest("/")).zxid();
+            client.call(OpCode.FOLLOW, LockRecords.follow(1, "/config/shop", -1, "shop"));
+            String cursor = PushTest.push(client).cursor();
             for (int round = 0; round < 1_000; round++) {
                 ByteArrayOutputStream pipelined = new ByteArrayOutputStream();
                 for (byte[] request : List.of(
                         RawClient.request(1, OpCode.SYNC.type(), new SyncRequest("/")),
-                        RawClient.request(2, OpCode.FOLLOW.type(), LockRecords.follow(1, "/config/shop", held, "shop")),
+                        RawClient.request(
+                                2, OpCode.FOLLOW.type(), LockRecords.follow(1, "/config/shop", held, "shop", cursor)),
                         RawClient.request(3, OpCode.SYNC.type(), new SyncRequest("/")))) {
                     new DataOutputStream(pipelined).writeInt(request.length);
                     pipelined.writeBytes(request);

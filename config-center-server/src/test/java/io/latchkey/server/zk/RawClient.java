@@ -105,20 +105,6 @@ final class RawClient implements AutoCloseable {
         return readFrame();
     }
 
-    /** Sends the request with which earlier Java clients open a standby connection. */
-    void sendStandbyRequest(long sessionId, byte[] password, long clientNanos) throws IOException {
-        ByteArrayOutputStream frame = new ByteArrayOutputStream();
-        DataOutputStream fields = new DataOutputStream(frame);
-        fields.write(Records.bytes(new ConnectRequest(0, 0, 0, sessionId, new byte[0], false)));
-        fields.writeInt(ProtocolExtension.MAGIC);
-        fields.writeInt(ProtocolExtension.VERSION);
-        fields.writeInt(2); // The flag.
-        fields.writeInt(password.length);
-        fields.write(password);
-        fields.writeLong(clientNanos);
-        sendFrame(frame.toByteArray());
-    }
-
     void sendBytes(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -49,7 +50,7 @@ class ReplacedDataTest {
 
     /** The history has no change after the client's zxid, whatever that zxid is. */
     @ParameterizedTest
-    @ValueSource(longs = {SAVED - 1, SAVED, SEEN, (EPOCH + 3) << 32 | 9, Long.MAX_VALUE})
+    @ValueSource(longs = {SAVED - 1, SAVED, SEEN, (EPOCH + 3) << 32 | 9, 1L << 59})
     void subscriber_gets_a_full_snapshot_flagged_as_replaced_after_a_restore(long held) throws IOException {
         try (TestNode node = restored()) {
             expectFullSnapshot(node, held);
@@ -65,14 +66,20 @@ class ReplacedDataTest {
     }
 
     private static void expectFullSnapshot(TestNode node, long held) throws IOException {
+        String cursor = new SubscriptionCursor(held, 0, true, "", null).encode();
         try (RawClient client = new RawClient(node.port())) {
             client.connectExtended(0, 0, new byte[16], FOLLOWING, 0);
-            client.send(OpCode.FOLLOW, LockRecords.follow(1, "/config/shop", held, "shop"));
+            client.send(OpCode.FOLLOW, LockRecords.follow(1, "/config/shop", held, "shop", cursor));
             assertThat(client.read().err()).isZero();
             ByteBuffer push = ByteBuffer.wrap(client.read().body());
             assertThat(push.getInt()).as("id").isEqualTo(1);
             assertThat(push.getInt())
-                    .isEqualTo(ProtocolExtension.FIRST | ProtocolExtension.LAST | ProtocolExtension.REPLACED);
+                    .isEqualTo(ProtocolExtension.FIRST
+                            | ProtocolExtension.LAST
+                            | ProtocolExtension.REPLACED
+                            | ProtocolExtension.CHECKED
+                            | ProtocolExtension.FRAGMENT);
+            push.getLong(); // The offset and length of the fragment.
             assertThat(push.getInt()).as("keys").isEqualTo(2);
         }
     }

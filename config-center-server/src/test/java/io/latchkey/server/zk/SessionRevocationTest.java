@@ -284,9 +284,6 @@ class SessionRevocationTest extends ThreeServerTestBase {
         for (int id : ALL) {
             sync(id);
             assertThat(canResume(id, session)).isFalse();
-            try (RawClient standby = new RawClient(clientPort(id))) {
-                standby.sendStandbyRequest(session.getSessionId(), session.getPasswd(), 0);
-            }
             assertThat(List.of(
                             send(id, "PUT", "/api/v1/leases/" + lease + "/keep-alive", "", "Authorization", owner),
                             get(id, "/api/v1/leases/" + lease, owner),

@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -220,8 +221,8 @@ class SlowReaderTest {
         LockRecords.NewEntry slowEntry = new LockRecords.NewEntry("/locks/a", 1, prefix(2));
         try (RawClient holder = new RawClient(node.port());
                 RawClient slow = new RawClient(node.port())) {
-            holder.connectExtended(0, 0, new byte[16], 1);
-            slow.connectExtended(0, 0, new byte[16], 1);
+            holder.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
+            slow.connectExtended(0, 0, new byte[16], ProtocolExtension.VERSION, 0);
             RawClient.Reply held = holder.call(OpCode.ACQUIRE, LockRecords.acquire(0, holderEntry));
             RawClient.Reply queued = slow.call(OpCode.ACQUIRE, LockRecords.acquire(0, slowEntry));
             assertThat(LockRecords.entries(queued).get(0).state()).isEqualTo(LockRecords.QUEUED);

@@ -10,10 +10,6 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,14 +95,6 @@ class DeliveryCommandTest {
             assertThat(put.out()).contains("1 of 1", "version 2", "1 unconfirmed");
             assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
             assertThat(view.refused()).isEmpty();
-
-            HttpRequest olderCli = HttpRequest.newBuilder(URI.create(api + "/api/v1/namespaces/orders/delivery"))
-                    .header("User-Agent", "latchkey-cli/0.1.0-SNAPSHOT")
-                    .build();
-            assertThat(HttpClient.newHttpClient()
-                            .send(olderCli, BodyHandlers.ofString())
-                            .body())
-                    .contains("\"applied\":1", "\"state\":\"unconfirmed\"");
 
             CliRun strict = CliRun.of("put", "orders/pool.max", "30", "--wait", "300ms", "--strict", "--api", api);
             assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);

@@ -40,9 +40,6 @@ import java.util.function.LongSupplier;
 
 /** Endpoints that report whether a change has reached the applications. */
 public final class DeliveryRoutes {
-    /** Request header by which the CLI declares that it supports the {@code unconfirmed} state. */
-    private static final String STATES_HEADER = "Latchkey-Delivery-States";
-
     private static final String ZXID = "zxid";
     private static final String ANONYMOUS = "anonymous";
     private static final int WAIT_MS_MAX = 60_000;
@@ -102,7 +99,7 @@ public final class DeliveryRoutes {
     private void respond(ApiRequest request) {
         String namespace = request.namespace();
         long wanted = request.query(ZXID, 0L, "a zxid from a write response");
-        boolean olderCli = isOlderCli(request);
+
         loop.readDeliveryStatus(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             if (!config.hasNamespace(namespace)
@@ -118,22 +115,8 @@ public final class DeliveryRoutes {
                     .filter(change ->
                             request.caller().canReadKey(namespace, change.key().key()))
                     .toList();
-            JsonObject report = report(request.caller(), config, namespace, readable, wanted == 0);
-            if (olderCli) {
-                String applied = name(DeliveryState.APPLIED);
-                report.put(applied, report.getInteger(applied) + report.getInteger(name(DeliveryState.UNCONFIRMED)));
-            }
-            return ApiResponse.ok(report);
+            return ApiResponse.ok(report(request.caller(), config, namespace, readable, wanted == 0));
         });
-    }
-
-    /**
-     * A CLI that predates {@code unconfirmed} fails {@code put --wait} unless every client is counted as applied. It
-     * gets the count that it always got, so that upgrading the servers does not break pipelines.
-     */
-    private static boolean isOlderCli(ApiRequest request) {
-        String agent = request.header("User-Agent");
-        return agent != null && agent.startsWith("latchkey-cli") && request.header(STATES_HEADER) == null;
     }
 
     /** Lists a namespace's subscribers and whether each is up to date. */
@@ -179,8 +162,8 @@ public final class DeliveryRoutes {
         LastChange last = changed.isEmpty()
                 ? LastChange.NONE
                 : new LastChange(
-                        changed.get(0).revision().zxid(),
-                        changed.get(0).revision().timeMs());
+                        changed.getFirst().revision().zxid(),
+                        changed.getFirst().revision().timeMs());
         long zxid = last.zxid();
         DeliveryQuery requested = DeliveryQuery.of(
                 config.tree(),
@@ -199,7 +182,7 @@ public final class DeliveryRoutes {
                 .put("revision", known)
                 .put(ZXID, ApiJson.zxid(zxid));
         if (!changed.isEmpty()) {
-            Revision revision = changed.get(0).revision();
+            Revision revision = changed.getFirst().revision();
             json.put("author", revision.author())
                     .put("comment", revision.comment())
                     .put("timeMs", revision.timeMs());

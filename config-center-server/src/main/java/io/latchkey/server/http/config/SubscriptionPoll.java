@@ -135,7 +135,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
         SubscriptionCursor next = new SubscriptionCursor(zxid, cursor.scope(), complete, "", null);
         SubscriptionCursor.Held before = cursor.held();
         HeldKeys keys = cursor.heldKeys().after(changes);
-        if (!complete) { // Servers of earlier releases can continue from a cursor without keys.
+        if (!complete) { // The keys are sampled once the values are complete.
             request.respond(response(now, next));
         } else if (before == null || (keys.names().isEmpty() && !changes.isEmpty())) {
             respondInBackground(tree -> response(tree, next.with(view.heldAt(now, next.zxid(), loop.keys()))));

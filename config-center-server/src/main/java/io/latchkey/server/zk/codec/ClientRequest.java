@@ -137,10 +137,8 @@ public sealed interface ClientRequest {
      * @param held the zxid up to which the client is current, or -1
      * @param client an ID shared by all of the client's connections
      * @param reload whether the zxid comes from an earlier session, and so possibly from another cluster
-     * @param heldKeys the keys that may be omitted only if they were deleted, or null for a client of an earlier
-     *     release, which drops any omitted key
-     * @param cursor the cursor of the last push, or empty; null for a client of an earlier release, which supports
-     *     neither cursors nor fragments
+     * @param heldKeys the keys that may be omitted only if they were deleted
+     * @param cursor the cursor of the last push, or empty; null if the client sends none, which is unsupported
      */
     record Subscribe(
             int id,
@@ -151,7 +149,7 @@ public sealed interface ClientRequest {
             String instance,
             Map<String, String> labels,
             boolean reload,
-            @Nullable List<String> heldKeys,
+            List<String> heldKeys,
             @Nullable String cursor)
             implements Local {}
 

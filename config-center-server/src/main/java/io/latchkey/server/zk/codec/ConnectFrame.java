@@ -12,7 +12,7 @@ import io.latchkey.zab.tree.Session;
  * @param hasReadOnlyFlag whether the client sent the trailing read-only byte, which very old clients omit; the response
  *     includes it only then
  * @param acceptsReadOnly whether the client accepts a read-only server
- * @param extension the requested version of the Latchkey protocol extension, or 0 for none
+ * @param extended whether the client requests the Latchkey protocol extension
  * @param flags the request flags of {@link ProtocolExtension}
  */
 public record ConnectFrame(
@@ -22,16 +22,14 @@ public record ConnectFrame(
         byte[] password,
         boolean hasReadOnlyFlag,
         boolean acceptsReadOnly,
-        int extension,
+        boolean extended,
         int flags) {
     public static final int PASSWORD_BYTES = SessionIds.PASSWORD_BYTES;
 
-    private static final int FLAGS_VERSION = 2;
-    private static final int BEHIND_VERSION = 3;
     private static final int PROTOCOL_VERSION = 0;
     private static final byte[] NO_PASSWORD = new byte[PASSWORD_BYTES];
 
-    /** @throws MalformedRequestException if the bytes are not a connect frame */
+    /** @throws MalformedRequestException if the bytes are not a connect frame, or the client is too old */
     public static ConnectFrame decode(JuteReader in) {
         in.int32(); // The client's protocol version, which ZooKeeper also ignores.
         long lastZxidSeen = in.int64();
@@ -40,8 +38,8 @@ public record ConnectFrame(
         byte[] password = in.buffer();
         boolean hasReadOnlyFlag = in.remaining() > 0;
         boolean acceptsReadOnly = hasReadOnlyFlag && in.bool();
-        int extension = extension(in);
-        int flags = extension >= FLAGS_VERSION ? in.int32() : 0;
+        boolean extended = readExtension(in);
+        int flags = extended ? in.int32() : 0;
         return new ConnectFrame(
                 lastZxidSeen,
                 timeoutMs,
@@ -49,7 +47,7 @@ public record ConnectFrame(
                 password == null ? new byte[0] : password,
                 hasReadOnlyFlag,
                 acceptsReadOnly,
-                extension,
+                extended,
                 flags);
     }
 
@@ -59,15 +57,20 @@ public record ConnectFrame(
     }
 
     /** Reads the extension version. Trailing bytes are ignored, because later versions may add fields. */
-    private static int extension(JuteReader in) {
+    private static boolean readExtension(JuteReader in) {
         int bytes = in.remaining();
         if (bytes == 0) {
-            return 0;
+            return false;
         }
         if (bytes < ProtocolExtension.BYTES || in.int32() != ProtocolExtension.MAGIC) {
             throw new MalformedRequestException("the connect request has " + bytes + " unexpected trailing bytes");
         }
-        return Math.max(0, Math.min(in.int32(), ProtocolExtension.VERSION));
+        int version = in.int32();
+        if (version < ProtocolExtension.VERSION) {
+            throw new MalformedRequestException("the client's Latchkey protocol version must be at least "
+                    + ProtocolExtension.VERSION + ", but is " + version + "; upgrade the client");
+        }
+        return true;
     }
 
     /** Writes the response that binds the session to this connection. */
@@ -90,11 +93,9 @@ public record ConnectFrame(
         if (hasReadOnlyFlag) {
             out.bool(readOnly);
         }
-        if (extension > 0) {
+        if (extended) {
             out.int32(ProtocolExtension.MAGIC);
-            out.int32(extension);
-        }
-        if (extension >= FLAGS_VERSION) {
+            out.int32(ProtocolExtension.VERSION);
             out.int32(responseFlags);
         }
         out.end(start);
@@ -110,10 +111,10 @@ public record ConnectFrame(
      * understand this, in which case it gets no response, as with ZooKeeper.
      */
     public boolean writeServerBehind(JuteWriter out) {
-        if (extension >= BEHIND_VERSION) {
+        if (extended) {
             writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.BEHIND);
         }
-        return extension >= BEHIND_VERSION;
+        return extended;
     }
 
     /**

@@ -65,11 +65,6 @@ public final class JuteWriter {
         }
     }
 
-    /** Writes bytes that are already encoded. */
-    void raw(byte[] encoded) {
-        out.writeBytes(encoded);
-    }
-
     public void string(String text) {
         int length = ByteBufUtil.utf8Bytes(text);
         out.writeInt(length);

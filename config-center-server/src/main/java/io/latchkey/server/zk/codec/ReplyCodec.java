@@ -134,21 +134,6 @@ public final class ReplyCodec {
     }
 
     /**
-     * Pushes keys and values to a subscriber.
-     *
-     * @param flags {@link ProtocolExtension#FIRST}, {@link ProtocolExtension#LAST} and {@link
-     *     ProtocolExtension#REPLACED}
-     * @param keys the encoded count and entries
-     */
-    public void push(long zxid, int id, int flags, byte[] keys) {
-        int start = begin(Xid.PUSH, zxid);
-        out.int32(id);
-        out.int32(flags);
-        out.raw(keys);
-        out.end(start);
-    }
-
-    /**
      * Pushes a range of the encoded count and entries.
      *
      * @param cursor null unless the range is the last
@@ -179,28 +164,27 @@ public final class ReplyCodec {
     /** Writes the response to a single ordered request or a multi. */
     public void result(int xid, long zxid, ClientRequest.Ordered request, Result notified) {
         Result result = request.op() == OpCode.MULTI ? notified : singleResult(notified);
-        if (result instanceof Result.Failed r) {
-            header(xid, zxid, r.why());
-        } else if (result instanceof Result.Created r) {
-            int start = begin(xid, zxid);
-            created(request.op(), r);
-            out.end(start);
-        } else if (result instanceof Result.Updated r) {
-            stat(xid, zxid, r.stat());
-        } else if (result instanceof Result.Multi r && request instanceof ClientRequest.Update u) {
-            int start = begin(xid, zxid);
-            multi(u.ops(), r.ops());
-            out.end(start);
-        } else {
-            header(xid, zxid, ErrorCode.OK);
+        switch (result) {
+            case Result.Failed failed -> header(xid, zxid, failed.why());
+            case Result.Created created -> {
+                int start = begin(xid, zxid);
+                created(request.op(), created);
+                out.end(start);
+            }
+            case Result.Updated(Stat stat) -> stat(xid, zxid, stat);
+            case Result.Multi(List<Result> results)
+            when request instanceof ClientRequest.Update update -> {
+                int start = begin(xid, zxid);
+                multi(update.ops(), results);
+                out.end(start);
+            }
+            case Result.Multi _, Result.Done _, Result.Attached _ -> header(xid, zxid, ErrorCode.OK);
         }
     }
 
     /** Replacing an unused default znode takes two steps, of which the client sees only the second. */
     private static Result singleResult(Result result) {
-        return result instanceof Result.Multi r && !r.ops().isEmpty()
-                ? r.ops().get(r.ops().size() - 1)
-                : result;
+        return result instanceof Result.Multi r && !r.ops().isEmpty() ? r.ops().getLast() : result;
     }
 
     private void created(OpCode op, Result.Created result) {
@@ -212,18 +196,17 @@ public final class ReplyCodec {
 
     private void multi(List<OpCode> ops, List<Result> results) {
         for (int i = 0; i < results.size(); i++) {
-            Result result = singleResult(results.get(i));
-            if (result instanceof Result.Failed r) {
-                multiError(r.why());
-            } else if (result instanceof Result.Created r) {
-                boolean plain = ops.get(i) == OpCode.CREATE;
-                multiHeader(plain ? OpCode.CREATE : OpCode.CREATE2);
-                created(ops.get(i), r);
-            } else {
-                multiHeader(ops.get(i));
-                if (result instanceof Result.Updated r) {
-                    out.stat(r.stat());
+            switch (singleResult(results.get(i))) {
+                case Result.Failed failed -> multiError(failed.why());
+                case Result.Created created -> {
+                    multiHeader(ops.get(i) == OpCode.CREATE ? OpCode.CREATE : OpCode.CREATE2);
+                    created(ops.get(i), created);
                 }
+                case Result.Updated(Stat stat) -> {
+                    multiHeader(ops.get(i));
+                    out.stat(stat);
+                }
+                case Result.Multi _, Result.Done _, Result.Attached _ -> multiHeader(ops.get(i));
             }
         }
         multiEnd();

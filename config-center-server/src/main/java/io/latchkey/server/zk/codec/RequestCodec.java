@@ -110,9 +110,8 @@ public final class RequestCodec {
         for (int i = 0; i < count; i++) {
             labels.put(in.text(), in.text());
         }
-        boolean namesKeys = in.remaining() > 0;
-        boolean reload = namesKeys && in.bool();
-        List<String> heldKeys = namesKeys ? heldKeys(in) : null;
+        boolean reload = in.remaining() > 0 && in.bool();
+        List<String> heldKeys = in.remaining() > 0 ? heldKeys(in) : List.of();
         String cursor = in.remaining() > 0 ? in.text() : null;
         return new ClientRequest.Subscribe(
                 id, path, held, client, application, instance, labels, reload, heldKeys, cursor);

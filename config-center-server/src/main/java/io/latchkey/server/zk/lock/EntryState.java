@@ -10,11 +10,10 @@ public enum EntryState {
     GONE(2),
     /**
      * Its state is unchanged, but kazoo also uses the queue and may consider itself the holder. Sent in addition to
-     * the other states, and only to clients that support it.
+     * the other states.
      */
     BESIDE_KAZOO(3);
 
-    private static final int KAZOO_VERSION = 4;
     private final int code;
 
     EntryState(int code) {
@@ -24,10 +23,5 @@ public enum EntryState {
     /** Returns the value on the wire. */
     public int code() {
         return code;
-    }
-
-    /** Returns whether clients with this extension version support the state. */
-    public boolean isSupportedBy(int extension) {
-        return this != BESIDE_KAZOO || extension >= KAZOO_VERSION;
     }
 }

@@ -25,7 +25,6 @@ final class EncodedKeys {
     private final List<byte[]> segments = new ArrayList<>(1);
     private int segmentBytes;
     private int count;
-    private byte @Nullable [] joined;
 
     EncodedKeys() {
         out.int32(0); // Replaced by the count.
@@ -74,15 +73,5 @@ final class EncodedKeys {
         endSegment();
         ByteBuffer.wrap(segments.get(0)).putInt(count);
         return segments;
-    }
-
-    /** Returns the {@link #segments} in one array. No key may be added afterwards. */
-    byte[] joined() {
-        if (joined == null) {
-            ByteBuffer all = ByteBuffer.allocate(size());
-            segments().forEach(all::put);
-            joined = all.array();
-        }
-        return joined;
     }
 }

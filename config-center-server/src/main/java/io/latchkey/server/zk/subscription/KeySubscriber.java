@@ -3,14 +3,12 @@ package io.latchkey.server.zk.subscription;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
-import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionCursor;
@@ -21,13 +19,11 @@ import io.latchkey.server.zk.codec.ClientRequest;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeySubscriber implements ChangeSubscriber {
     private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Exceeds any cursor that a server sends, and bounds what a subscription retains. */
+    private static final int CURSOR_CHARACTERS_MAX = 8_192;
 
     private final SubscribingConnection connection;
     private final LoopSubscriptions loop;
@@ -47,13 +46,9 @@ final class KeySubscriber implements ChangeSubscriber {
     private final GrayOverlay overlay;
 
     private final SubscriptionAccess access;
-    /** Whether the client confirms the deletion of the keys that a snapshot omits. */
-    private final boolean confirmsDeletions;
-    /** Whether the client supports cursors and fragments. */
-    private final boolean paced;
+    /** The client's cursor, or null once the server knows which values the client has. */
+    private @Nullable SubscriptionCursor presented;
 
-    /** Null once the server knows which values the client has. */
-    private @Nullable ResumePoint resumePoint;
     /** The key after which the next snapshot continues an interrupted one, or empty. */
     private String afterKey = "";
     /** The {@link SubscriptionCursor#scope} of the values that were sent. */
@@ -98,18 +93,22 @@ final class KeySubscriber implements ChangeSubscriber {
             LoopSubscriptions loop,
             ConfigSubscriber subscriber,
             ClientRequest.Subscribe request,
+            String cursor,
             SubscriptionCharge charge) {
         this.charge = charge;
         this.connection = connection;
         this.loop = loop;
         this.subscriber = subscriber;
         this.subscribedPath = request.path();
-        confirmsDeletions = request.heldKeys() != null;
-        paced = request.cursor() != null;
-        resumePoint = new ResumePoint(request, subscriber, loop.deliveries);
+        SubscriptionCursor from =
+                cursor.length() > CURSOR_CHARACTERS_MAX ? SubscriptionCursor.NONE : SubscriptionCursor.decode(cursor);
+        // Keys without a history, as after an import, do not identify their cluster.
+        boolean identified =
+                from.held() != null && !(request.reload() && from.held().origin() == 0);
+        presented = identified ? from : SubscriptionCursor.NONE;
         overlay = new GrayOverlay(loop.grayReleases, subscriber);
         access = new SubscriptionAccess(subscriber, overlay, request, connection.readFilter(), loop.view.tree());
-        feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, resumePoint.zxid());
+        feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, from.zxid());
     }
 
     /** Handles a delivery acknowledgment. */
@@ -183,7 +182,7 @@ final class KeySubscriber implements ChangeSubscriber {
     void begin() {
         ZNode root = loop.view.tree().node(subscribedPath);
         loop.dispatcher.add(feed);
-        if (confirmsDeletions && !reloaded && root != null) {
+        if (!reloaded && root != null) {
             // A change of an ACL has no zxid, so the client may have missed one.
             loop.inBackground(() -> SubscriptionAccess.usesAcls(root)).onComplete(usesAcls -> {
                 if (!left && !reloaded && (usesAcls.failed() || usesAcls.result())) {
@@ -239,11 +238,11 @@ final class KeySubscriber implements ChangeSubscriber {
     /** Checks the client's cursor once. From then on, this subscription tracks what the client has. */
     @Override
     public boolean needsSnapshot(long zxid, DataTree tree) {
-        if (resumePoint == null) {
+        SubscriptionCursor cursor = presented;
+        if (cursor == null) {
             return false;
         }
-        SubscriptionCursor cursor = resumePoint.cursor(tree, subscriber, loop.grayReleases, access);
-        resumePoint = null;
+        presented = null;
         adopt(overlay.values(tree));
         if (!cursor.canResume(tree, subscriber.namespace(), scope)) {
             return true;
@@ -291,23 +290,8 @@ final class KeySubscriber implements ChangeSubscriber {
     }
 
     private String cursor(DataTree tree, long zxid, boolean complete, String lastKey) {
-        return paced
-                ? new SubscriptionCursor(
-                                zxid,
-                                scope,
-                                complete,
-                                lastKey,
-                                SubscriptionCursor.Held.at(tree, subscriber.namespace(), zxid, HeldKeys.NONE))
-                        .encode()
-                : "";
-    }
-
-    private void push(int flags, long zxid, EncodedKeys keys, String cursor) {
-        if (paced) {
-            connection.pushPaced(subscriber.feed(), flags, zxid, keys.segments(), cursor);
-        } else {
-            connection.push(subscriber.feed(), flags, zxid, keys.joined());
-        }
+        SubscriptionCursor.Held held = SubscriptionCursor.Held.at(tree, subscriber.namespace(), zxid, HeldKeys.NONE);
+        return new SubscriptionCursor(zxid, scope, complete, lastKey, held).encode();
     }
 
     private void pushed(boolean first, boolean last, long zxid, EncodedKeys keys, String cursor) {
@@ -323,9 +307,9 @@ final class KeySubscriber implements ChangeSubscriber {
         if (first) {
             flags |= ProtocolExtension.FIRST
                     | (feed.isReplaced() ? ProtocolExtension.REPLACED : 0)
-                    | (confirmsDeletions ? ProtocolExtension.CHECKED : 0);
+                    | ProtocolExtension.CHECKED;
         }
-        push(flags, zxid, keys, cursor);
+        connection.push(subscriber.feed(), flags, zxid, keys.segments(), cursor);
     }
 
     @Override
@@ -372,14 +356,12 @@ final class KeySubscriber implements ChangeSubscriber {
     public void sendSnapshot(DataTree tree) {
         String after = afterKey;
         afterKey = "";
-        resumePoint = null;
+        presented = null;
         reloaded |= after.isEmpty();
         incomplete = true;
         beginResync();
         Withheld reason = access.check(tree);
-        if (reason == null && !confirmsDeletions && feed.isLost(tree)) {
-            reason = Withheld.DATA_LOST;
-        }
+
         if (reason != null) {
             withhold(reason, tree);
             return;
@@ -396,12 +378,8 @@ final class KeySubscriber implements ChangeSubscriber {
     private void startTransfer(DataTree tree, String after) {
         Map<String, KeyChange> gray = overlay.values(tree);
         adopt(gray);
-        boolean additive = isAdditive(tree);
-        List<KeyChange> leading = new ArrayList<>(after.isEmpty() ? readable(gray.values(), tree) : List.of());
-        if (additive) {
-            leading.addAll(filterVisible(absentKeys(tree), tree));
-        }
-        replacing = after.isEmpty() && !additive;
+        replacing = after.isEmpty();
+        List<KeyChange> leading = replacing ? readable(gray.values(), tree) : List.of();
         snapshotZxid = after.isEmpty() ? tree.zxid() : feed.position();
         SnapshotTransfer begun =
                 new SnapshotTransfer(tree, subscriber, leading, key -> receivesPublished(key, gray, tree), after);
@@ -418,17 +396,6 @@ final class KeySubscriber implements ChangeSubscriber {
                 .onFailure(connection::fail);
     }
 
-    /** Returns deletions of the keys that were deleted, or that exist only in gray releases. */
-    private List<KeyChange> absentKeys(DataTree tree) {
-        ConfigTree config = new ConfigTree(tree);
-        Stream<KeyChange> grayOnly = loop.grayReleases.of(tree, subscriber.namespace()).stream()
-                .flatMap(release -> release.items().stream())
-                .map(item -> GrayOverlay.published(config, item.key()))
-                .filter(KeyChange::isDeletion);
-        return Stream.concat(config.deleted(subscriber.namespace()).stream(), grayOnly)
-                .toList();
-    }
-
     private void setWithheld(@Nullable Withheld reason) {
         if (!left && (withheld == null) != (reason == null)) {
             loop.deliveries.withheld().addAndGet(reason == null ? -1 : 1);
@@ -443,25 +410,10 @@ final class KeySubscriber implements ChangeSubscriber {
             setWithheld(reason);
             loop.deliveries.acknowledge(subscriber, 0, 0, reported(), false);
             EncodedKeys lost = new EncodedKeys();
-            if (confirmsDeletions) { // Other clients would take the names for deletions.
-                reason.lostKeys().forEach(key -> lost.add(key, 0, 0, null));
-            }
+            reason.lostKeys().forEach(key -> lost.add(key, 0, 0, null));
             int flag = reason.isDataLost() ? ProtocolExtension.DATA_LOST : ProtocolExtension.DENIED;
-            push(flag, tree.zxid(), lost, "");
+            connection.push(subscriber.feed(), flag, tree.zxid(), lost.segments(), "");
         }
-    }
-
-    /**
-     * Returns whether a snapshot adds to the client's values and lists the deletions, instead of replacing the
-     * values. This protects a client that would drop hidden or lost keys, if the history has all that it missed.
-     */
-    private boolean isAdditive(DataTree tree) {
-        long held = feed.position();
-        return !confirmsDeletions
-                && held >= 0
-                && !(feed.isReplaced() && HeldKeys.isRestored(tree))
-                && new ConfigTree(tree).prunedUpTo(subscriber.namespace()) <= held
-                && GrayReleaseStore.changedAt(tree, subscriber.namespace()) <= held;
     }
 
     /** A continued snapshot mixes two trees, so it is complete only after a catch-up from the first. */

@@ -2,7 +2,6 @@ package io.latchkey.server.zk.subscription;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.zk.authz.ClientReadFilter;
-import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.zab.tree.Caller;
 import java.util.List;
 
@@ -24,20 +23,17 @@ public interface SubscribingConnection {
     /** Returns whether pushes must wait. If so, the connection calls {@link SubscriptionHandler#onDrain} later. */
     boolean isFull();
 
-    /** Sends keys and values to a subscription; see {@link ReplyCodec#push}. */
-    void push(int id, int flags, long zxid, byte[] keys);
+    /** Sends keys and values to a subscription, in fragments and at the pace of the client's receipts. */
+    void push(int id, int flags, long zxid, List<byte[]> segments, String cursor);
 
-    /** Like {@link #push}, but in fragments and at the pace of the client's receipts. */
-    void pushPaced(int id, int flags, long zxid, List<byte[]> segments, String cursor);
-
-    /** Returns whether paced pushes are waiting. If so, the connection calls {@link SubscriptionHandler#onDrain} later. */
+    /** Returns whether pushes are waiting. If so, the connection calls {@link SubscriptionHandler#onDrain} later. */
     boolean hasQueuedPushes();
 
     /** Discards the waiting pushes of a subscription that has ended. */
     void discardPushes(int id);
 
-    /** Trades throughput for a shorter wait of heartbeats behind pushes that are not paced. */
-    void shrinkSendBuffer();
+    /** Logs why a subscription is rejected, with rate limiting. */
+    void warn(String reason);
 
     /** Ends the connection's turn, which writes the pushes to the socket. */
     void flush();

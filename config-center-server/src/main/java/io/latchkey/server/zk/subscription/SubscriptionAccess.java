@@ -59,7 +59,7 @@ final class SubscriptionAccess {
         this.path = request.path();
         this.filter = filter;
         this.rulesZxid = rulesZxid(tree, filter);
-        this.named = request.heldKeys() == null ? HeldKeys.NONE : HeldKeys.of(request.heldKeys());
+        this.named = HeldKeys.of(request.heldKeys());
         this.delivered = request.held() >= 0;
     }
 
@@ -98,11 +98,6 @@ final class SubscriptionAccess {
     /** Returns what the client's roles allow it to see of the subscribed path. */
     Visibility visibility() {
         return filter.scope().of(path);
-    }
-
-    /** Returns whether the client may have been able to read other keys at this zxid. */
-    boolean mayDifferFrom(long zxid) {
-        return rulesZxid > zxid || visibility() == Visibility.NOTHING;
     }
 
     /** Returns a text that changes with the keys that the client's roles allow; see {@link SubscriptionCursor#scopeOf}. */

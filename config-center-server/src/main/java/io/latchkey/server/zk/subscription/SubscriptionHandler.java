@@ -10,7 +10,6 @@ import io.latchkey.server.zk.codec.ClientRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the configuration subscriptions of one connection. Confined to its event loop. */
@@ -34,6 +33,12 @@ public final class SubscriptionHandler {
     }
 
     public void subscribe(int xid, ClientRequest.Subscribe r) {
+        String cursor = r.cursor();
+        if (cursor == null) {
+            connection.warn("its request format is no longer supported; upgrade the client");
+            connection.respond(xid, ErrorCode.UNIMPLEMENTED);
+            return;
+        }
         ConfigSubscriber subscriber = subscriber(r);
         boolean seen = connection.readFilter().scope().of(r.path()) != Visibility.NOTHING;
         loop.readAuditCache.audit(loop.view.tree(), r.path(), seen, connection.caller());
@@ -44,19 +49,12 @@ public final class SubscriptionHandler {
         } else if (!hasCapacity() && !subscribers.containsKey(r.id())) {
             connection.respond(xid, ErrorCode.THROTTLED);
         } else {
-            SubscriptionCharge charge = new SubscriptionCharge(
-                    loop.memory, subscriber, Objects.requireNonNullElse(r.heldKeys(), List.of()));
+            SubscriptionCharge charge = new SubscriptionCharge(loop.memory, subscriber, r.heldKeys());
             if (!charge.tryCharge(List.of())) {
                 connection.respond(xid, ErrorCode.THROTTLED);
                 return;
             }
-            if (r.cursor() == null
-                    && !subscribers.containsKey(r.id())
-                    && loop.deliveries.acknowledgedAs(subscriber, 0) != null) {
-                // A client that sends no receipts lost its last connection during a load, possibly because of the load.
-                connection.shrinkSendBuffer();
-            }
-            KeySubscriber follower = new KeySubscriber(connection, loop, subscriber, r, charge);
+            KeySubscriber follower = new KeySubscriber(connection, loop, subscriber, r, cursor, charge);
             KeySubscriber before = subscribers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);
@@ -67,7 +65,7 @@ public final class SubscriptionHandler {
         }
     }
 
-    /** Clients of earlier releases respond to an error by dropping their values, but keep them while they wait. */
+    /** A denied subscription stays open, so that it receives its values as soon as it is permitted. */
     private boolean mayAwaitPermission(ConfigSubscriber subscriber, ClientRequest.Subscribe r) {
         return (r.held() >= 0 || !subscriber.identity().name().isEmpty()) && subscribers.size() < DENIED_FEEDS_MAX;
     }

@@ -155,7 +155,7 @@ class ReplyCodecTest {
         byte[] password = new byte[16];
         random.nextBytes(password);
         ByteBuf out = Unpooled.buffer();
-        new ConnectFrame(0, 9, 0, new byte[16], true, false, 0, 0).accept(new JuteWriter(out), 5, password, 4_000);
+        new ConnectFrame(0, 9, 0, new byte[16], true, false, false, 0).accept(new JuteWriter(out), 5, password, 4_000);
         byte[] bytes = new byte[out.readableBytes()];
         out.readBytes(bytes);
 

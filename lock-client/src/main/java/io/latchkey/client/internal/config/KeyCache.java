@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains a local copy of the keys under one path. It uses server push where supported, and otherwise watches and
- * reads, as with ZooKeeper. The mode may change with each connection during a rolling upgrade. Confined to the event
- * loop.
+ * reads, as with ZooKeeper. Each connection selects the mode. Confined to the event loop.
  */
 final class KeyCache implements ShutdownNotifier.Subscriber {
     private final SharedClientState core;

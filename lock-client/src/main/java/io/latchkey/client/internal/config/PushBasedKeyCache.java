@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -122,10 +121,8 @@ final class PushBasedKeyCache {
         SubscribeRequest.SubscriberIdentity identity =
                 new SubscribeRequest.SubscriberIdentity(client, core.application(), core.owner(), core.labels());
         List<String> keys = held.stream().map(this::fullName).toList();
-        // Earlier servers cannot determine which gray values a returning client has.
-        boolean reload = heldIn != current || !store.grayVersions.isEmpty();
         ZkRequest<Boolean> request =
-                SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity, reload, keys, cursor);
+                SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity, heldIn != current, keys, cursor);
         session.submit(request, current, outcome -> {
             if (subscribed != current || isLost(outcome.code())) {
                 return;
@@ -258,9 +255,6 @@ final class PushBasedKeyCache {
         if (current == null) {
             return;
         }
-        if (pushed.cursor() == null && !cursor.isEmpty()) {
-            discardParts(); // An earlier server resumes from the last complete copy.
-        }
         if (pushed.has(ProtocolExtension.DENIED)) {
             discard();
             staleness.denied();
@@ -298,7 +292,7 @@ final class PushBasedKeyCache {
                             key.zxid(),
                             key.version()));
         }
-        cursor = Objects.requireNonNullElse(pushed.cursor(), "");
+        cursor = pushed.cursor();
         if (pushed.has(ProtocolExtension.LAST)) {
             complete(current, pushed.zxid());
         }

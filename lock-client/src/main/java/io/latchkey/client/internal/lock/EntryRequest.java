@@ -69,9 +69,8 @@ final class EntryRequest {
 
     private void onUnimplemented() {
         if (queues.session().maySupportExtension()) {
-            queues.suspendExtension(); // The connected server supports the request, but its leader does not yet.
-        }
-        if (session != null) {
+            onRejected(ResultCode.UNIMPLEMENTED);
+        } else if (session != null) {
             requester.recover(session);
         } else if (!wait.isDone()) {
             requester.useZooKeeperProtocol();

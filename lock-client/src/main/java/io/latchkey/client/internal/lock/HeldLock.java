@@ -346,7 +346,7 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
      */
     void startMonitoring(boolean followed) {
         queues.addHeld(this);
-        if (followed || queues.mayUseExtension()) {
+        if (followed || queues.session().maySupportExtension()) {
             // Pushes start with the next connection at the latest. Unlike a watch, they survive a loss of permission.
             entries.forEach(entry -> queues.session().subscribeEntry(entry, this));
         }

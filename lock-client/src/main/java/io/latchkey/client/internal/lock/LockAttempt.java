@@ -104,7 +104,7 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
             return;
         }
         queues.addWaiting(this);
-        if (queues.mayUseExtension()) {
+        if (queues.session().maySupportExtension()) {
             protocol.start();
         } else {
             switchToZooKeeperProtocol().start();

@@ -38,12 +38,6 @@ import org.slf4j.LoggerFactory;
 
 /** Tracks this client's waiters and holders in all queues under one root, and ends them when the session ends. */
 final class LockQueues {
-    /**
-     * How long to avoid the extension after the servers rejected it as unknown. During a rolling upgrade, every attempt
-     * would otherwise waste a request.
-     */
-    private static final long EXTENSION_BACKOFF_MILLIS = 10_000;
-
     /** A hold or wait that ends with its session. Confined to the event loop. */
     interface SessionMember {
         /** Called when a session expires, which may not be this member's session. */
@@ -70,8 +64,6 @@ final class LockQueues {
     private final Set<SessionMember> held = new LinkedHashSet<>();
     /** Thread-safe. */
     volatile @Nullable LockTracer tracer;
-
-    private boolean extensionSuspended;
 
     /**
      * Thread-safe.
@@ -105,19 +97,6 @@ final class LockQueues {
 
     ZkSession session() {
         return core.session();
-    }
-
-    /** Returns whether attempts may use Latchkey's extension. Confined to the event loop. */
-    boolean mayUseExtension() {
-        return !extensionSuspended && session().maySupportExtension();
-    }
-
-    /** Temporarily disables the extension because the servers do not support it yet. Confined to the event loop. */
-    void suspendExtension() {
-        if (!extensionSuspended) {
-            extensionSuspended = true;
-            core.loop().after(EXTENSION_BACKOFF_MILLIS, () -> extensionSuspended = false);
-        }
     }
 
     /** Registers an attempt for session events. If the client is already closed, it is notified immediately. */

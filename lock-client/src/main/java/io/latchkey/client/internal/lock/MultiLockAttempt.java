@@ -47,7 +47,7 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
             part.startJoined();
             waitForLockFirst(part.result(), lease -> onGranted(SingleLease.holdOf(lease)));
         });
-        if (queues.mayUseExtension()) {
+        if (queues.session().maySupportExtension()) {
             new EntryRequest(queues, this, this).send();
         } else {
             useZooKeeperProtocol();

@@ -73,7 +73,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         }
         queueLock.attachTo(this);
         waitForLockFirst(queueLock.result(), entry -> onQueueHead(SingleLease.holdOf(entry)));
-        if (queues.mayUseExtension()) {
+        if (queues.session().maySupportExtension()) {
             new EntryRequest(queues, this, this).send();
         } else {
             useZooKeeperProtocol();

@@ -10,10 +10,10 @@ import io.latchkey.protocol.ProtocolExtension;
  * @param timeoutMillis the granted session timeout, or 0 if the session is rejected
  * @param sessionId the session id, or 0 if rejected
  * @param password the credential for resuming the session on another connection
- * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
+ * @param extended whether the server supports Latchkey's extension. Otherwise it is used like ZooKeeper
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
  */
-record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags) {
+record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, boolean extended, int flags) {
     private static final int PASSWORD_BYTES = 16;
 
     static HandshakeReply read(FieldReader in) {
@@ -21,19 +21,18 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         int timeoutMillis = in.readInt();
         long sessionId = in.readLong();
         byte[] password = in.readBuffer();
-        int extension = readExtension(in);
+        boolean extended = readExtension(in);
         int flags = in.remaining() >= Integer.BYTES ? in.readInt() : 0;
-        return new HandshakeReply(
-                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags);
+        return new HandshakeReply(timeoutMillis, sessionId, password == null ? new byte[0] : password, extended, flags);
     }
 
-    private static int readExtension(FieldReader in) {
+    private static boolean readExtension(FieldReader in) {
         if (in.remaining() > 0) {
             in.readBool(); // Read-only flag.
         }
-        return in.remaining() >= ProtocolExtension.BYTES && in.readInt() == ProtocolExtension.MAGIC
-                ? Math.min(in.readInt(), ProtocolExtension.VERSION)
-                : 0;
+        return in.remaining() >= ProtocolExtension.BYTES
+                && in.readInt() == ProtocolExtension.MAGIC
+                && in.readInt() >= ProtocolExtension.VERSION;
     }
 
     /**

@@ -55,7 +55,7 @@ public final class LockRequest {
                     }
                     return entries;
                 })
-                .requiringExtension(1);
+                .requiringExtension();
     }
 
     /**
@@ -83,7 +83,7 @@ public final class LockRequest {
                     }
                     return entries;
                 })
-                .requiringExtension(1);
+                .requiringExtension();
     }
 
     /** Starts or changes the minimum hold of a granted entry or its tombstone. Idempotent. */
@@ -96,7 +96,7 @@ public final class LockRequest {
             out.writeString(wanted.id());
             out.writeInt(-1); // Any version.
         };
-        return ZkRequest.ordered(OpCode.SET_ACL, body, ZkRequest.DONE).requiringExtension(1);
+        return ZkRequest.ordered(OpCode.SET_ACL, body, ZkRequest.DONE).requiringExtension();
     }
 
     private static void writeHeader(FieldWriter out, boolean onlyIfFree, boolean retried) {
@@ -114,7 +114,7 @@ public final class LockRequest {
                         (out, chroot) -> out.writeStrings(
                                 paths.stream().map(chroot::toServer).toList()),
                         LockRequest::entries)
-                .requiringExtension(1);
+                .requiringExtension();
     }
 
     /**
@@ -127,7 +127,7 @@ public final class LockRequest {
                         (out, chroot) -> out.writeString(chroot.toServer(prefix)),
                         (in, chroot) ->
                                 in.readStrings().stream().map(chroot::toClient).toList())
-                .requiringExtension(1);
+                .requiringExtension();
     }
 
     private static List<EntryStatus> entries(FieldReader in, Chroot chroot) {

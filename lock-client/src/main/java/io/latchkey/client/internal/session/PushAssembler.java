@@ -22,7 +22,8 @@ final class PushAssembler {
         int id = in.readInt();
         int flags = in.readInt();
         if ((flags & ProtocolExtension.FRAGMENT) == 0) {
-            return PushedKeys.read(id, flags, zxid, in, null);
+            throw new MalformedFrameException(
+                    "the server pushes keys in a format that is no longer supported; upgrade the server");
         }
         int offset = in.readInt();
         byte[] bytes = in.readBuffer();

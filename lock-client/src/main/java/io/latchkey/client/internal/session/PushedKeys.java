@@ -12,14 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the subscription id
  * @param flags the push flags of {@link ProtocolExtension}
- * @param cursor where a subscription resumes after this batch, or empty if it cannot; null from an earlier server
+ * @param cursor where a subscription resumes after this batch, or empty if it cannot
  */
-public record PushedKeys(
-        int id,
-        int flags,
-        long zxid,
-        List<PushedKey> keys,
-        @Nullable String cursor) {
+public record PushedKeys(int id, int flags, long zxid, List<PushedKey> keys, String cursor) {
     private static final int KEY_BYTES_MIN = 20;
 
     /**
@@ -30,7 +25,7 @@ public record PushedKeys(
      */
     public record PushedKey(String name, int version, long zxid, byte @Nullable [] value) {}
 
-    static PushedKeys read(int id, int flags, long zxid, FieldReader in, @Nullable String cursor) {
+    static PushedKeys read(int id, int flags, long zxid, FieldReader in, String cursor) {
         int count = in.readInt();
         if (count < 0 || count > in.remaining() / KEY_BYTES_MIN) {
             throw new MalformedFrameException(count + " keys in " + in.remaining() + " bytes");

@@ -82,7 +82,7 @@ final class ServerConnection {
     private boolean draining;
     private boolean attached;
     private boolean authenticating;
-    private int extension;
+    private boolean extended;
     private boolean closing;
     private boolean discarded;
     private boolean flushing;
@@ -307,7 +307,7 @@ final class ServerConnection {
 
     private void onHandshakeReply(HandshakeReply reply) {
         attached = true;
-        extension = reply.extension();
+        extended = reply.extended();
         listener.onHandshake(this, reply);
     }
 
@@ -452,9 +452,9 @@ final class ServerConnection {
         return requested == Long.MAX_VALUE ? -1 : now - Math.max(requested, lastReceivedNanos);
     }
 
-    /** Returns the negotiated version of Latchkey's extension, or 0 if unsupported. */
-    int extension() {
-        return extension;
+    /** Returns whether the server supports Latchkey's extension. */
+    boolean isExtended() {
+        return extended;
     }
 
     /** Returns the earliest time at which the handshake can have renewed the session. */

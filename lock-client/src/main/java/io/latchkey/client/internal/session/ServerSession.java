@@ -92,7 +92,7 @@ public final class ServerSession {
         return lostLocks && clock.nanos() - lostNanos < stopWindowMillis() * 1_000_000;
     }
 
-    /** Returns whether the session must be left to expire. Earlier servers skip the lock-delays of a closed session. */
+    /** Returns whether the session must be left to expire, so that its lock-delays and its stop time apply. */
     boolean mustExpire() {
         return lostDelayedLocks || isStopping();
     }

@@ -3,7 +3,6 @@ package io.latchkey.client.internal.session;
 import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +11,7 @@ public final class SubscribeRequest {
     private SubscribeRequest() {}
 
     private static ZkRequest<Boolean> of(OpCode op, BodyWriter body) {
-        return ZkRequest.unordered(op, body, ZkRequest.DONE).requiringExtension(ProtocolExtension.PUSH_VERSION);
+        return ZkRequest.unordered(op, body, ZkRequest.DONE).requiringExtension();
     }
 
     /**
@@ -30,7 +29,7 @@ public final class SubscribeRequest {
      * @param held the zxid up to which the client has everything, or -1 if it has nothing
      * @param reload whether the server must send all values unless it can verify where they came from
      * @param heldKeys keys of the namespace that the server may omit only if they were deleted
-     * @param cursor the cursor of the last push, or empty. It takes precedence over the zxid
+     * @param cursor the cursor of the last push, or empty to request all values
      */
     public static ZkRequest<Boolean> subscribe(
             int id,

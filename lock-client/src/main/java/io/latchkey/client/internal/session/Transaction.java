@@ -138,6 +138,6 @@ public final class Transaction {
                     return new KeyReply(
                             error == null ? ResultCode.OK : error, value, past == null ? null : past.stat());
                 })
-                .requiringExtension(1);
+                .requiringExtension();
     }
 }

@@ -3,7 +3,6 @@ package io.latchkey.client.internal.session;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.protocol.ProtocolExtension;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +16,8 @@ public final class ZkRequest<R> {
     static final ResponseReader<Boolean> DONE = (in, chroot) -> true;
 
     private final OpCode op;
-    /** The required extension version, or 0 for standard ZooKeeper requests. */
-    final int extension;
+    /** Whether the request requires Latchkey's extension. */
+    final boolean extended;
 
     final boolean ordered;
     private final BodyWriter body;
@@ -42,13 +41,13 @@ public final class ZkRequest<R> {
 
     private ZkRequest(
             OpCode op,
-            int extension,
+            boolean extended,
             boolean ordered,
             BodyWriter body,
             ResponseReader<R> answer,
             @Nullable WatchRegistration watching) {
         this.op = op;
-        this.extension = extension;
+        this.extended = extended;
         this.ordered = ordered;
         this.body = body;
         this.answer = answer;
@@ -60,7 +59,7 @@ public final class ZkRequest<R> {
      * heartbeat.
      */
     static <R> ZkRequest<R> ordered(OpCode op, BodyWriter body, ResponseReader<R> answer) {
-        return new ZkRequest<>(op, 0, true, body, answer, null);
+        return new ZkRequest<>(op, false, true, body, answer, null);
     }
 
     /**
@@ -68,19 +67,16 @@ public final class ZkRequest<R> {
      * sync may complete before the heartbeat reaches the leader.
      */
     static <R> ZkRequest<R> unordered(OpCode op, BodyWriter body, ResponseReader<R> answer) {
-        return new ZkRequest<>(op, 0, false, body, answer, null);
+        return new ZkRequest<>(op, false, false, body, answer, null);
     }
 
-    /**
-     * Marks the request as requiring this version of Latchkey's extension or later. It must not be sent to other
-     * servers.
-     */
-    ZkRequest<R> requiringExtension(int version) {
-        return new ZkRequest<>(op, version, ordered, body, answer, watching);
+    /** Marks the request as requiring Latchkey's extension. It must not be sent to ZooKeeper. */
+    ZkRequest<R> requiringExtension() {
+        return new ZkRequest<>(op, true, ordered, body, answer, watching);
     }
 
     private ZkRequest<R> watching(@Nullable WatchRegistration with) {
-        return new ZkRequest<>(op, extension, ordered, body, answer, with);
+        return new ZkRequest<>(op, extended, ordered, body, answer, with);
     }
 
     // Methods for the connection.
@@ -180,7 +176,7 @@ public final class ZkRequest<R> {
             out.writeInt(write.op.type());
             write.write(out, chroot);
         };
-        return ordered(OpCode.NOTED, body, write.answer).requiringExtension(ProtocolExtension.METADATA_VERSION);
+        return ordered(OpCode.NOTED, body, write.answer).requiringExtension();
     }
 
     // Reads. If a watcher is given, the server sets a one-shot watch.

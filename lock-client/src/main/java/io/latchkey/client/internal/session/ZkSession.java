@@ -8,7 +8,6 @@ import io.latchkey.client.internal.net.TlsNetwork;
 import io.latchkey.client.session.Loop;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.client.session.NetworkLoop;
-import io.latchkey.protocol.ProtocolExtension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,13 +239,13 @@ public final class ZkSession {
     public boolean maySupportExtension() {
         ServerConnection open = link.connection();
         return config.offer() != RequestedFeatures.STOCK
-                && (state != ConnectionState.CONNECTED || open == null || open.extension() > 0);
+                && (state != ConnectionState.CONNECTED || open == null || open.isExtended());
     }
 
     /** Returns whether the current server pushes keys to subscribers. */
     public boolean supportsPush() {
         ServerConnection open = link.connection();
-        return open != null && open.extension() >= ProtocolExtension.PUSH_VERSION;
+        return open != null && open.isExtended();
     }
 
     /** Returns the listeners for pushed keys. */
@@ -332,7 +331,7 @@ public final class ZkSession {
     }
 
     private void send(ServerConnection on, PendingRequest<?> pending) {
-        if (pending.request.extension > on.extension()) {
+        if (pending.request.extended && !on.isExtended()) {
             pending.failed(ResultCode.UNIMPLEMENTED);
         } else {
             on.send(pending, serverSession);
@@ -556,7 +555,7 @@ public final class ZkSession {
         link.onSessionAccepted();
         SignIn signIn = config.signIn();
         // ZooKeeper would reject a token that the environment provides for a Latchkey cluster.
-        if (signIn == null || (signIn.isFromEnvironment() && on.extension() == 0)) {
+        if (signIn == null || (signIn.isFromEnvironment() && !on.isExtended())) {
             attached(on, current);
         } else {
             on.sendAuth(rotation == null ? signIn : rotation.present());
@@ -579,7 +578,7 @@ public final class ZkSession {
         // Change the state first, so that what listeners submit is sent after the queued requests.
         transitionTo(ConnectionState.CONNECTED, current);
         sendQueued();
-        if (on.extension() > 0) {
+        if (on.isExtended()) {
             entries.rejoin(this, current);
         } else {
             entries.unsubscribeAll();

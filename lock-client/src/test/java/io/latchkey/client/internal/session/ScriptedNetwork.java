@@ -133,6 +133,7 @@ final class ScriptedNetwork implements Network {
         private int requests;
         private boolean closed;
         private boolean ignoresPings;
+        private int version = ProtocolExtension.VERSION;
         private byte[] lastRequest;
 
         /** Returns the milliseconds until the next request. */
@@ -176,9 +177,15 @@ final class ScriptedNetwork implements Network {
             });
         }
 
-        /** Sends the event with which earlier servers recommend a standby connection. */
-        void reportCrowded() {
-            sendReply(Xid.EVENT, 1_001, 0, 0, 1, 1_000);
+        /** Accepts the session with another version of the extension. */
+        void acceptSession(int version) {
+            this.version = version;
+            acceptSession();
+        }
+
+        /** Sends an empty push that lacks the fragment flag. */
+        void pushUnfragmented() {
+            sendReply(Xid.PUSH, 1, ProtocolExtension.FIRST | ProtocolExtension.LAST, 0);
         }
 
         /** Responds to the last request with success, but without a body. */
@@ -222,7 +229,7 @@ final class ScriptedNetwork implements Network {
                 out.writeBuffer(new byte[16]);
                 out.writeBool(false);
                 out.writeInt(ProtocolExtension.MAGIC);
-                out.writeInt(ProtocolExtension.VERSION);
+                out.writeInt(version);
             });
         }
 

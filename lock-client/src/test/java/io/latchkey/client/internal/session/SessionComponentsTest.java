@@ -63,7 +63,7 @@ class SessionComponentsTest {
     void trap_14_session_deadline_is_measured_from_the_send_time() {
         AtomicLong now = new AtomicLong(millis(1_000));
         ServerSession session =
-                new ServerSession(now::get, new HandshakeReply(600, 1, new byte[16], 0, 0), millis(900), 600, 0);
+                new ServerSession(now::get, new HandshakeReply(600, 1, new byte[16], false, 0), millis(900), 600, 0);
         now.set(millis(1_399));
         assertThat(session.alive()).isTrue();
         assertThat(session.remainingNanos()).isEqualTo(millis(1));

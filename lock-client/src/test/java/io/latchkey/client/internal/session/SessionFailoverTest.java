@@ -7,6 +7,7 @@ import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.session.ScriptedNetwork.Link;
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.NetworkLoop;
+import io.latchkey.protocol.ProtocolExtension;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +37,22 @@ class SessionFailoverTest {
     }
 
     @Test
-    void client_ignores_the_standby_recommendation_of_an_earlier_server() {
-        first.reportCrowded();
-        network.advance(120_000);
+    void server_with_a_lower_extension_version_is_used_like_zookeeper() {
+        assertThat(session.maySupportExtension()).isTrue();
+        first.disconnect();
+        network.awaitNewLink().acceptSession(ProtocolExtension.VERSION - 1);
 
-        assertThat(network.newLinkCount()).isZero();
-        assertThat(session.serverSession()).isSameAs(before);
+        assertThat(session.state()).isEqualTo(ConnectionState.CONNECTED);
+        assertThat(session.maySupportExtension()).isFalse();
+        assertThat(session.supportsPush()).isFalse();
+    }
+
+    @Test
+    void push_in_an_unsupported_format_ends_the_connection_with_advice() {
+        first.pushUnfragmented();
+
+        assertThat(first.isClosed()).isTrue();
+        assertThat(session.lastError()).contains("upgrade the server");
     }
 
     @Test
