@@ -71,14 +71,20 @@ public final class SignIn {
             }
             return new SignIn(USERS, token, null, true);
         }
+        if (file.isBlank()) {
+            if (!token.isEmpty()) {
+                throw new IllegalArgumentException("LATCHKEY_TOKEN must be an access token, which starts with lk_;"
+                        + " the Java client cannot use the admin key");
+            }
+            return null;
+        }
         if (!token.isEmpty()) { // HTTP clients also accept the admin key in this variable.
             warn("LATCHKEY_TOKEN is ignored: an access token must start with lk_");
         }
         try {
-            return file.isBlank() ? null : new SignIn(USERS, "", TokenSource.ofFile(Path.of(file)), true);
-        } catch (IllegalArgumentException e) { // The variable can be meant for the CLI.
-            warn("LATCHKEY_TOKEN_FILE is ignored: " + e.getMessage());
-            return null;
+            return new SignIn(USERS, "", TokenSource.ofFile(Path.of(file)), true);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("LATCHKEY_TOKEN_FILE is unusable: " + e.getMessage(), e);
         }
     }
 

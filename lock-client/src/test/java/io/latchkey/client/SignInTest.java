@@ -44,7 +44,7 @@ class SignInTest {
     void variables_displace_no_other_credentials(@TempDir Path dir) throws Exception {
         String file = Files.writeString(dir.resolve("token"), TOKEN).toString();
         assertThat(with("", "").build().signIn()).isNull();
-        assertThat(with("an admin key", "").build().signIn()).isNull();
+        assertThat(with("an admin key", file).build().signIn()).asString().contains(file);
         assertThat(with("", file).build().signIn()).asString().contains(file);
         assertThat(with(TOKEN, "missing").tls().build().signIn()).hasToString("lk_abcdefgh");
         assertThat(with(TOKEN, "missing").credentials("ann", "x").build().signIn())
@@ -54,8 +54,23 @@ class SignInTest {
     }
 
     @Test
-    void an_unusable_token_file_in_the_environment_does_not_stop_an_anonymous_client() {
-        assertThat(with("", "missing").build().signIn()).isNull();
+    void unusable_credentials_in_the_environment_fail_at_startup() {
+        assertThatThrownBy(with("", "missing")::build)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("LATCHKEY_TOKEN_FILE", "missing does not exist");
+        assertThatThrownBy(with("a secret", "")::build)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("LATCHKEY_TOKEN must")
+                .hasMessageNotContaining("a secret");
+    }
+
+    @Test
+    void unusable_certificate_file_fails_at_startup(@TempDir Path dir) throws Exception {
+        Path file = Files.writeString(dir.resolve("own.pem"), "not a certificate");
+        ClientOptions.Builder options = ClientOptions.builder("localhost");
+
+        assertThatThrownBy(() -> options.tls(file)).hasMessageContaining(file.toString());
+        assertThatThrownBy(() -> options.tls(dir.resolve("ca.pem"), file, file)).hasMessageContaining(file.toString());
     }
 
     private static ClientOptions.Builder with(String token, String file) {

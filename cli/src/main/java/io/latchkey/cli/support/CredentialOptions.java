@@ -234,7 +234,7 @@ public abstract class CredentialOptions {
             given.addTo(options);
         } else if (login != null) {
             options.token(login.token());
-        } else if (variable != null && context == null) {
+        } else if (variable != null && variable.secret().startsWith("lk_") && context == null) {
             options.environment(Map.of(TOKEN_VARIABLE, variable.secret())); // Not sent to a ZooKeeper server.
         } else if (variable != null && variable.secret().startsWith("lk_")) {
             variable.addTo(options); // The client ignores its environment with a custom TLS context.
