@@ -95,13 +95,11 @@ record EtcdServers(String program) implements ServerKind {
 
     @Override
     public LoadGenerator open(List<InetSocketAddress> servers, Workload workload) throws IOException {
-        if (workload instanceof DeliveryWorkload delivery) {
-            return EtcdDelivery.open(servers, delivery);
-        }
-        if (workload instanceof DataWorkload data) {
-            return EtcdWrites.open(servers, data);
-        }
-        throw new IllegalArgumentException("etcd does not support this workload: " + workload.name());
+        return switch (workload) {
+            case DeliveryWorkload delivery -> EtcdDelivery.open(servers, delivery);
+            case DataWorkload data -> EtcdWrites.open(servers, data);
+            default -> throw new IllegalArgumentException("etcd does not support this workload: " + workload.name());
+        };
     }
 
     /** The writes of a {@link DataWorkload}, against etcd. */

@@ -58,15 +58,12 @@ final class Fleet implements AutoCloseable {
             servers.add(0, first);
             starts.add(starter(servers));
         }
-        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_STARTS);
-        try {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_STARTS)) {
             List<FleetClient> clients = new ArrayList<>();
             for (Future<FleetClient> started : threads.invokeAll(starts)) {
                 clients.add(started.get());
             }
             return clients;
-        } finally {
-            threads.shutdown();
         }
     }
 

@@ -91,7 +91,7 @@ abstract class LoadGenerator implements AutoCloseable {
 
     private void pump(long untilNanos) throws IOException {
         while (System.nanoTime() < untilNanos) {
-            poll(Math.min(100, Math.max(1, (untilNanos - System.nanoTime()) / 1_000_000)));
+            poll(Math.clamp((untilNanos - System.nanoTime()) / 1_000_000, 1, 100));
         }
     }
 

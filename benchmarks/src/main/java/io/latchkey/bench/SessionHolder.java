@@ -109,7 +109,7 @@ final class SessionHolder implements BenchConnection.Listener {
         System.out.println(OPEN);
         // The input also ends when the tool exits.
         CompletableFuture<?> order =
-                CompletableFuture.supplyAsync(() -> orders.lines().findFirst());
+                CompletableFuture.supplyAsync(() -> orders.lines().findFirst(), Thread::startVirtualThread);
         while (!order.isDone()) {
             keepAlive(disconnected.isEmpty() ? STEP_MS : 1);
         }

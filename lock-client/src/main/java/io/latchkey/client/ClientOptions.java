@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     false.
  * @param owner the description of this client as a lock holder, or null for {@code pid@host}
  * @param executor runs callbacks and completes futures. If null, the client starts daemon threads named {@code
- *     latchkey-callback-N} on demand: two, or more while callbacks block.
+ *     latchkey-callback-N} on demand: up to four platform threads, and virtual threads for a backlog.
  * @param loop the event loop to run on, or null to create one
  * @param clock the time source, which only tests override
  * @param tls the TLS context, or null for plaintext connections
@@ -385,7 +385,11 @@ public record ClientOptions(
             return this;
         }
 
-        /** Builds the options. */
+        /**
+         * Builds the options.
+         *
+         * @throws IllegalArgumentException if a variable of the {@link #environment} applies and is unusable
+         */
         public ClientOptions build() {
             String chosen = scope != null ? scope : ScopeName.require(environment.getOrDefault("LATCHKEY_SCOPE", ""));
             String suffix = chosen.isEmpty() ? "" : "/" + chosen;

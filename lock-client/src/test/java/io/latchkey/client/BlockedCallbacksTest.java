@@ -56,7 +56,7 @@ class BlockedCallbacksTest extends ClientTestBase {
     }
 
     @Test
-    void more_callbacks_than_threads_can_wait_for_operations_that_they_start() throws Exception {
+    void hundreds_of_callbacks_can_wait_for_operations_that_they_start() throws Exception {
         CountDownLatch saturated = new CountDownLatch(1);
         CompletableFuture<Void> done = saturate(bench.direct(), lease -> {
             awaitUninterruptibly(saturated);
@@ -70,7 +70,7 @@ class BlockedCallbacksTest extends ClientTestBase {
     }
 
     @Test
-    void more_callbacks_than_threads_can_wait_for_an_operation_of_another_thread() throws Exception {
+    void hundreds_of_callbacks_can_wait_for_an_operation_of_another_thread() throws Exception {
         LockClient client = bench.direct();
         LockLease gate = bench.direct().lock("gate").acquire();
         CompletableFuture<FencingToken> opened = client.lock("gate")
@@ -82,7 +82,7 @@ class BlockedCallbacksTest extends ClientTestBase {
         get(done);
     }
 
-    /** Grants 400 locks to a blocking callback, and returns when it occupies all 256 threads of the pool. */
+    /** Grants 400 locks to a blocking callback, and returns when all of its calls are blocked. */
     private CompletableFuture<Void> saturate(LockClient client, Consumer<LockLease> callback) throws Exception {
         AtomicInteger running = new AtomicInteger();
         CompletableFuture<?>[] done = new CompletableFuture<?>[400];
@@ -98,7 +98,7 @@ class BlockedCallbacksTest extends ClientTestBase {
                         .toCompletableFuture();
             }
         }
-        until("all threads are blocked", () -> running.get() == 256);
+        until("all callbacks are blocked", () -> running.get() == done.length);
         return CompletableFuture.allOf(done);
     }
 

@@ -111,7 +111,11 @@ final class FenceSample extends SampleCommand {
 
         @Override
         public void close() {
-            process.destroyForcibly().onExit().join();
+            try {
+                process.destroyForcibly().waitFor();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -8,7 +8,6 @@ import io.latchkey.client.GroupView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.Membership;
 import java.time.Duration;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,9 +50,9 @@ final class GroupSample extends SampleCommand {
     public Integer call() throws InterruptedException {
         try (LockClient client = LockClient.connect(options())) {
             DGroup workers = client.group(name);
-            try (GroupView view = workers.members(new Announcer(), ForkJoinPool.commonPool());
+            try (GroupView view = workers.members(new Announcer(), Thread::startVirtualThread);
                     Membership me = workers.join(card.getBytes(UTF_8))) {
-                me.onState(state -> System.out.println("membership state: " + state), ForkJoinPool.commonPool());
+                me.onState(state -> System.out.println("membership state: " + state), Thread::startVirtualThread);
                 System.out.println("joined as " + me.id());
                 TimeUnit.SECONDS.sleep(time.toSeconds());
                 System.out.println("leaving; members including this one: "

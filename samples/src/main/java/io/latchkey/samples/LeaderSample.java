@@ -6,7 +6,6 @@ import io.latchkey.client.LeadershipListener;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LossReason;
 import java.time.Duration;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,7 +39,7 @@ final class LeaderSample extends SampleCommand {
     public Integer call() throws InterruptedException {
         try (LockClient client = LockClient.connect(options());
                 LeaderElection election = client.election(name)) {
-            election.join(new Announcer(), ForkJoinPool.commonPool());
+            election.join(new Announcer(), Thread::startVirtualThread);
             System.out.println("candidate for " + election.name() + "; waiting to be elected ...");
             TimeUnit.SECONDS.sleep(time.toSeconds());
             return DONE;

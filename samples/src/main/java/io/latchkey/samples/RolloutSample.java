@@ -96,7 +96,7 @@ final class RolloutSample extends SampleCommand {
 
     /** Prints the rollout's events until it has an outcome that all instances have confirmed. */
     private void follow(String started) throws IOException, InterruptedException {
-        String path = "rollouts/" + fields(started, "number").get(0);
+        String path = "rollouts/" + fields(started, "number").getFirst();
         int printed = 0;
         String status;
         do {

@@ -4,6 +4,7 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.ServiceUnavailableException;
+import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
@@ -85,24 +86,25 @@ public final class Samples {
 
     /** Prints only the message, without a stack trace, if it is self-explanatory. */
     private static int reportFailure(Exception failure, CommandLine command) throws Exception {
-        if (failure instanceof InterruptedException) {
-            command.getErr().println("interrupted; the session is closed."); // So no lock is still held.
-            return DONE;
-        } else if (failure instanceof IllegalArgumentException) {
-            command.getErr().println(failure.getMessage());
-            command.getErr().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for details.");
-            return USAGE_ERROR;
-        } else if (failure instanceof LeaseLostException) {
-            command.getErr().println("LOST: " + failure.getMessage());
-            return FAILED;
-        } else if (failure instanceof ServiceUnavailableException || failure instanceof LockUnavailableException) {
-            command.getErr().println(failure.getMessage());
-            command.getErr().println("Is a server running? Start one with: bin/latchkey dev");
-            return FAILED;
-        } else if (failure instanceof LatchkeyException) {
-            command.getErr().println(failure.getMessage());
-            return FAILED;
+        PrintWriter err = command.getErr();
+        switch (failure) {
+            case InterruptedException _ -> {
+                err.println("interrupted; the session is closed."); // So no lock is still held.
+                return DONE;
+            }
+            case IllegalArgumentException _ -> {
+                err.println(failure.getMessage());
+                err.println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for details.");
+                return USAGE_ERROR;
+            }
+            case LeaseLostException _ -> err.println("LOST: " + failure.getMessage());
+            case ServiceUnavailableException _, LockUnavailableException _ -> {
+                err.println(failure.getMessage());
+                err.println("Is a server running? Start one with: bin/latchkey dev");
+            }
+            case LatchkeyException _ -> err.println(failure.getMessage());
+            default -> throw failure;
         }
-        throw failure;
+        return FAILED;
     }
 }

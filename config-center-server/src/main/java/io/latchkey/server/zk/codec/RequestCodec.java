@@ -185,9 +185,8 @@ public final class RequestCodec {
 
     /** Adapts the request for a server with TTL znodes disabled. */
     public static Request withoutTtl(Request request) {
-        if (request instanceof Request.Multi multi) {
-            return new Request.Multi(
-                    multi.ops().stream().map(RequestCodec::withoutTtl).toList());
+        if (request instanceof Request.Multi(List<Request> ops)) {
+            return new Request.Multi(ops.stream().map(RequestCodec::withoutTtl).toList());
         }
         return request instanceof Request.Create create && TimeToLive.of(create.acl()) > 0
                 ? new Request.Refused(ErrorCode.UNIMPLEMENTED)

@@ -256,21 +256,27 @@ abstract class BarrierAttempt<T> extends PendingOperation<T> {
             stop(e);
             return;
         }
-        if (step instanceof ReadChildren<T> more) {
-            pendingResponses = 1;
-            more.children().forEach(this::readChildren);
-            onResponse();
-        } else if (step instanceof AwaitChange<T> until) {
-            awaited = until;
-            watches.add(path(until.child()), nodeListener);
-        } else if (step instanceof Write<T> write) {
-            write(write.parts());
-        } else if (step instanceof Leave<T> leave && home != null) {
-            resultAfterLeave = leave.result();
-            // A rejected removal counts as done, since it can only be retried in the background.
-            var unused = NodeRemoval.of(core, path(own), home).whenComplete((was, failure) -> finish(leave.result()));
-        } else {
-            finish(step instanceof Done<T> done ? done.result() : ((Leave<T>) step).result());
+        switch (step) {
+            case ReadChildren<T>(List<String> more) -> {
+                pendingResponses = 1;
+                more.forEach(this::readChildren);
+                onResponse();
+            }
+            case AwaitChange<T> until -> {
+                awaited = until;
+                watches.add(path(until.child()), nodeListener);
+            }
+            case Write<T> write -> write(write.parts());
+            case Leave<T> leave -> {
+                if (home == null) {
+                    finish(leave.result());
+                } else {
+                    resultAfterLeave = leave.result();
+                    // A rejected removal counts as done, since it can only be retried in the background.
+                    var unused = NodeRemoval.of(core, path(own), home).whenComplete((_, _) -> finish(leave.result()));
+                }
+            }
+            case Done<T> done -> finish(done.result());
         }
     }
 

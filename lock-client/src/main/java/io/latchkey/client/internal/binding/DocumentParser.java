@@ -156,15 +156,16 @@ public enum DocumentParser {
             PropertyTree tree = new PropertyTree(path + line(node));
             done.put(node, new Subtree(tree, 0));
             int nodeCount = 1;
-            if (node instanceof ScalarNode scalar && !scalar.getTag().equals(Tag.NULL)) {
-                tree.set(scalar.getValue());
-            } else if (node instanceof SequenceNode sequence) {
-                List<Node> items = sequence.getValue();
-                for (int i = 0; i < items.size(); i++) {
-                    nodeCount = add(tree, String.valueOf(i), part(items.get(i), path + "[" + i + "]"), nodeCount);
+            switch (node) {
+                case ScalarNode scalar when !scalar.getTag().equals(Tag.NULL) -> tree.set(scalar.getValue());
+                case SequenceNode sequence -> {
+                    List<Node> items = sequence.getValue();
+                    for (int i = 0; i < items.size(); i++) {
+                        nodeCount = add(tree, String.valueOf(i), part(items.get(i), path + "[" + i + "]"), nodeCount);
+                    }
                 }
-            } else if (node instanceof MappingNode mapping) {
-                nodeCount = fill(tree, mapping, path, nodeCount);
+                case MappingNode mapping -> nodeCount = fill(tree, mapping, path, nodeCount);
+                default -> {} // A null has no value.
             }
             Subtree created = new Subtree(tree, nodeCount);
             done.put(node, created);

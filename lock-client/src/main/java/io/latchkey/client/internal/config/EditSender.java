@@ -47,10 +47,10 @@ final class EditSender {
 
     void send(List<Step> planned, Consumer<Outcome> then) {
         List<Step> steps = new ArrayList<>(planned);
-        Step last = steps.get(steps.size() - 1);
+        Step last = steps.getLast();
         if (options.guard() != null) {
             ZkRequest<?> check = ZkRequest.checkNode(options.guard().path(), EditPlan.ANY_VERSION);
-            steps.add(0, new Step(Purpose.GUARD, steps.get(0).edit(), check));
+            steps.addFirst(new Step(Purpose.GUARD, steps.getFirst().edit(), check));
         }
         if (steps.size() == 1) {
             submit(last.request(), sent -> then.accept(new Outcome(sent.code(), last, sent.reply(), sent.zxid())));

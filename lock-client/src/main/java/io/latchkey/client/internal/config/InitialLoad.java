@@ -9,6 +9,7 @@ import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -72,11 +73,11 @@ final class InitialLoad {
         CompletableFuture<Void> waited =
                 denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
         try {
-            core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (RuntimeException e) {
-            if (!(e.getCause() instanceof TimeoutException)) {
-                throw e;
-            }
+            waited.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException _) {
+            core.await(waited); // Throws the failure.
+        } catch (TimeoutException _) {
+            waited.cancel(false);
             if (staleness.isWithheld() || !loadSnapshot()) {
                 return false;
             }

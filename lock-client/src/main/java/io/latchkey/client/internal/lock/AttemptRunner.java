@@ -3,7 +3,6 @@ package io.latchkey.client.internal.lock;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockTracer;
-import io.latchkey.client.internal.net.ResultDelivery;
 import io.latchkey.client.session.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
@@ -117,11 +116,10 @@ record AttemptRunner<L>(
     CompletableFuture<L> async(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
         AcquireAttempt<L> attempt = attempt(options, tries);
         AttemptTrace trace = AttemptTrace.start(queues, subject);
-        ResultDelivery<L> delivery = queues.core.callbacks().newDelivery();
-        CompletableFuture<L> outer = delivery.future();
+        CompletableFuture<L> outer = new CompletableFuture<>();
         var unusedInner = attempt.result().whenComplete((granted, failure) -> {
             if (!outer.isCancelled()) {
-                delivery.executor().execute(() -> {
+                queues.core.callbacks().execute(() -> {
                     if (failure != null) {
                         trace.fail(failure);
                         outer.completeExceptionally(failure);

@@ -37,9 +37,7 @@ final class DnsResolver {
         if (NUMERIC.matcher(host).matches()) {
             resolve(host, requested);
         } else {
-            Thread thread = new Thread(() -> resolve(host, requested), "latchkey-lookup");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().daemon().name("latchkey-lookup").start(() -> resolve(host, requested));
         }
         return requested;
     }

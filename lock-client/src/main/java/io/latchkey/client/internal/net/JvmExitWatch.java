@@ -64,7 +64,7 @@ final class JvmExitWatch implements ExitWatch, Thread.UncaughtExceptionHandler {
         Thread.UncaughtExceptionHandler delegate = next;
         if (delegate != null) {
             delegate.uncaughtException(thread, error);
-        } else if (!error.getClass().getName().equals("java.lang.ThreadDeath")) {
+        } else {
             System.err.print("Exception in thread \"" + thread.getName() + "\" ");
             error.printStackTrace(System.err);
         }

@@ -52,7 +52,7 @@ public final class PathCreation {
                 ZkRequest.createNode(path, null, ZkRequest.NodeMode.PERSISTENT),
                 null,
                 outcome -> created.next(outcome.code())));
-        String last = containers.get(containers.size() - 1);
+        String last = containers.getLast();
         containers.forEach(path ->
                 session.submit(ZkRequest.createNode(path, null, ZkRequest.NodeMode.CONTAINER), null, outcome -> {
                     ResultCode code = created.next(outcome.code());

@@ -75,7 +75,7 @@ final class Dialer {
         this.connectTimeoutMillis = connectTimeoutMillis;
         this.servers = new ArrayList<>(servers.hosts());
         Collections.shuffle(this.servers, network.random());
-        long capMillis = Math.max(PAUSE_BASE_MILLIS + 1, Math.min(PAUSE_MAX_MILLIS, sessionTimeoutMillis / 12));
+        long capMillis = Math.clamp(sessionTimeoutMillis / 12, PAUSE_BASE_MILLIS + 1, PAUSE_MAX_MILLIS);
         this.backoff = new Backoff(PAUSE_BASE_MILLIS, capMillis, network.random());
     }
 

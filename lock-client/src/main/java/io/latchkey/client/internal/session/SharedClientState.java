@@ -7,7 +7,6 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.net.CallbackThreads;
 import io.latchkey.client.internal.net.Network;
-import io.latchkey.client.internal.net.ResultDelivery;
 import io.latchkey.client.session.NetworkLoop;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -386,28 +385,16 @@ public final class SharedClientState {
             };
         }
 
-        /** Prepares the delivery of an operation's result. Called on the thread that starts the operation. */
-        public <T> ResultDelivery<T> newDelivery() {
-            if (executor instanceof CallbackThreads threads) {
-                ResultDelivery<T> delivery = threads.newDelivery();
-                return new ResultDelivery<>(
-                        delivery.future(), task -> delivery.executor().execute(guarded(task)));
-            }
-            return new ResultDelivery<>(new CompletableFuture<>(), this);
-        }
-
         /** Returns the same result, completed on the client's executor. */
         public <T> CompletionStage<T> publish(CompletableFuture<T> inner) {
-            ResultDelivery<T> delivery = newDelivery();
-            CompletableFuture<T> outer = delivery.future();
-            var unused =
-                    inner.whenComplete((value, failure) -> delivery.executor().execute(() -> {
-                        if (failure == null) {
-                            outer.complete(value);
-                        } else {
-                            outer.completeExceptionally(failure);
-                        }
-                    }));
+            CompletableFuture<T> outer = new CompletableFuture<>();
+            var unused = inner.whenComplete((value, failure) -> execute(() -> {
+                if (failure == null) {
+                    outer.complete(value);
+                } else {
+                    outer.completeExceptionally(failure);
+                }
+            }));
             return outer;
         }
     }

@@ -2,6 +2,7 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.certificates.ReloadingKeyManager;
+import io.latchkey.client.internal.net.CallbackThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -82,7 +82,7 @@ public final class SslContextFactory {
 
         /** @throws IllegalArgumentException if a file is unusable */
         static ClientKeyManager of(KeyStoreSource files) {
-            return of(files, ForkJoinPool.commonPool());
+            return of(files, CallbackThreads.coalescing("latchkey-certificate-"));
         }
 
         /** @param readers reads the files, off the event loop because that may be slow */

@@ -56,7 +56,7 @@ class BacklogTest {
                         .isEqualTo(keyChanges.get(i - 1).after());
             }
         }
-        assertThat(received.get(received.size() - 1)).isEqualTo(change("key-1", 16_666));
+        assertThat(received.getLast()).isEqualTo(change("key-1", 16_666));
     }
 
     @Test

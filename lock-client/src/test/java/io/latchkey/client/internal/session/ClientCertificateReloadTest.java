@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.certificates.KeyPairs;
 import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.client.testing.SaturatedPools;
+import io.latchkey.client.testing.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,9 +18,11 @@ import java.util.Queue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A running application must pick up a renewed client certificate. */
 @Tag("e2e")
+@Isolated
 class ClientCertificateReloadTest {
     @TempDir
     private Path dir;
@@ -40,6 +44,27 @@ class ClientCertificateReloadTest {
                 .as("certificate and key are a pair")
                 .isTrue();
         return certificate.getSubjectX500Principal().getName();
+    }
+
+    @Test
+    void reload_does_not_need_the_common_pool() throws Exception {
+        install("one.crt", "own.crt");
+        install("one.key", "own.key");
+        try (var _ = SaturatedPools.commonPool()) {
+            SslContextFactory.ClientKeyManager keyManager = SslContextFactory.ClientKeyManager.of(
+                    new KeyStoreSource(dir.resolve("own.crt"), dir.resolve("own.key"), null));
+            install("two.crt", "own.crt");
+            install("two.key", "own.key");
+
+            Waiting.until("the renewed certificate is presented", () -> {
+                String alias =
+                        Objects.requireNonNull(keyManager.chooseEngineClientAlias(new String[] {"EC"}, null, null));
+                return Objects.requireNonNull(keyManager.getCertificateChain(alias))[0]
+                        .getSubjectX500Principal()
+                        .getName()
+                        .equals("CN=two");
+            });
+        }
     }
 
     @Test
