@@ -8,24 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses each step from the observed state only, so that an interrupted reconciliation can simply be repeated. */
 record Planner(int replicas) {
-    /**
-     * Returns the next step before the StatefulSet and {@code peers.servers} change to the new replica count.
-     *
-     * @param cluster null if no server responds
-     */
-    Step prepare(@Nullable Membership cluster) {
-        if (cluster == null) {
-            return new Step.Wait("no server responds");
-        }
-        List<Integer> remaining = List.copyOf(cluster.members().headSet(replicas + 1));
-        if (cluster.isStored()
-                && !cluster.changing()
-                && remaining.size() == cluster.members().size()) {
-            return new Step.Done();
-        }
-        return obstacle(cluster, remaining).orElseGet(() -> new Step.SetMembers(cluster.version(), remaining));
-    }
-
     /** Returns whether a stopping server is being scaled away, rather than restarted or stopped with all others. */
     boolean isSurplus(int serverId) {
         return replicas > 0 && serverId > replicas;

@@ -8,7 +8,6 @@ import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -31,26 +30,11 @@ import picocli.CommandLine.Parameters;
 public final class ReconcileCommand extends AdminCommand {
     private static final String MEMBERS = "/cluster/members";
     private static final int PEER_PORT = 2888;
-    private static final int SERVER_ID_MAX = 254;
-    private static final Duration PREPARE_TIMEOUT = Duration.ofSeconds(60);
     private static final int IDLE_POLL_SECONDS = 5;
     private static final String UP_TO_DATE = "all servers are members and up to date";
 
     @Parameters(paramLabel = "STATEFULSET", description = "Name of the StatefulSet, in the namespace of this pod.")
     private String name = "";
-
-    @Option(
-            names = "--replicas",
-            paramLabel = "N",
-            description = "Number of servers. Default: the StatefulSet's replicas.")
-    private @Nullable Integer replicas;
-
-    @Option(
-            names = "--prepare",
-            description =
-                    "Only remove the members above N, so that their pods can be deleted. Fails if that is not safe"
-                            + " within 60 seconds.")
-    private boolean prepare;
 
     @Option(
             names = "--leave",
@@ -77,12 +61,8 @@ public final class ReconcileCommand extends AdminCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (replicas != null && (replicas < 1 || replicas > SERVER_ID_MAX)) {
-            throw usageError("--replicas must be from 1 to " + SERVER_ID_MAX + ", but is " + replicas);
-        } else if (prepare && replicas == null) {
-            throw usageError("--prepare requires --replicas");
-        } else if ((prepare ? 1 : 0) + (leaving == null ? 0 : 1) + (readyFile == null ? 0 : 1) > 1) {
-            throw usageError("--prepare, --leave and --watch cannot be combined");
+        if (leaving != null && readyFile != null) {
+            throw usageError("--leave and --watch cannot be combined");
         } else if (!name.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
             throw usageError("invalid StatefulSet name '" + name + "'; it must be a DNS label");
         }
@@ -92,23 +72,16 @@ public final class ReconcileCommand extends AdminCommand {
             watch(set, readyFile);
         } else if (leaving == null) {
             runUntilDone(set);
-            report(prepare ? "the StatefulSet can be updated" : UP_TO_DATE);
-        } else if (planner(set.read()).isSurplus(leaving)) { // Not retried, so that it cannot delay a restart.
+            report(UP_TO_DATE);
+        } else if (new Planner(set.read().replicas()).isSurplus(leaving)) { // Not retried, so that it cannot delay a restart.
             runUntilDone(set);
         }
         return CommandResult.NONE;
     }
 
     private void runUntilDone(StatefulSetClient set) throws InterruptedException {
-        long start = System.nanoTime();
         for (Step step = advance(set); !(step instanceof Step.Done); step = advance(set)) {
             if (step instanceof Step.Wait wait) {
-                if (prepare && System.nanoTime() - start > PREPARE_TIMEOUT.toNanos()) {
-                    throw new CliException(
-                            "cannot change the number of servers to " + replicas + ": " + wait.reason()
-                                    + ". Repair the cluster with the current number, check it with 'latchkey status', and retry."
-                                    + " If it was installed with the wrong number, uninstall it, which keeps the data, and install it again");
-                }
                 report("waiting: " + wait.reason() + connectionError);
             }
             TimeUnit.SECONDS.sleep(1);
@@ -159,24 +132,17 @@ public final class ReconcileCommand extends AdminCommand {
 
     private Step plan(StatefulSetClient set) throws InterruptedException {
         StatefulSet desired = set.read();
-        Planner planner = planner(desired);
+        Planner planner = new Planner(desired.replicas());
         if (revision != null && !revision.equals(desired.revision())) {
             return new Step.Wait("the StatefulSet has revision '" + desired.revision()
                     + "', but this reconciler handles '" + revision + "'");
         } else if (leaving != null) {
             return planner.isSurplus(leaving) ? planner.leave(leaving, membership()) : new Step.Done();
-        } else if (prepare) {
-            // An unchanged number requires no server, because the update may be the fix for an outage.
-            return desired.replicas() == planner.replicas() ? new Step.Done() : planner.prepare(membership());
         }
         List<Pod> pods = set.pods(desired, planner.replicas());
         Step step = planner.next(pods, membership());
         // The servers can take seconds to respond, and a pod from a newer template would look outdated.
         return set.read().equals(desired) ? step : new Step.Wait("the StatefulSet has changed");
-    }
-
-    private Planner planner(StatefulSet desired) {
-        return new Planner(replicas == null ? desired.replicas() : replicas);
     }
 
     private @Nullable Membership membership() throws InterruptedException {

@@ -82,20 +82,10 @@ class PlannerTest {
     @Test
     void new_servers_become_members_once_all_have_caught_up() {
         Planner five = new Planner(5);
-        assertThat(five.prepare(cluster(ONE_TO_THREE, Set.of(1), 0))).isEqualTo(new Step.Done());
         assertThat(five.next(pods("NNNNN"), cluster(ONE_TO_THREE, Set.of(1, 2, 3, 4), 1)))
                 .isInstanceOf(Step.Wait.class);
         assertThat(five.next(pods("NNNNN"), cluster(ONE_TO_THREE, ONE_TO_FIVE, 1)))
                 .isEqualTo(new Step.SetMembers(7, List.of(1, 2, 3, 4, 5)));
-    }
-
-    @Test
-    void members_are_removed_only_while_all_remaining_servers_are_up() {
-        assertThat(THREE.prepare(cluster(ONE_TO_FIVE, ONE_TO_THREE, 1)))
-                .isEqualTo(new Step.SetMembers(7, List.of(1, 2, 3)));
-        assertThat(THREE.prepare(cluster(ONE_TO_FIVE, Set.of(2, 3, 4, 5), 2))).isInstanceOf(Step.Wait.class);
-        assertThat(THREE.prepare(null)).isInstanceOf(Step.Wait.class);
-        assertThat(THREE.prepare(healthy(1))).isEqualTo(new Step.Done());
     }
 
     @Test
@@ -122,7 +112,6 @@ class PlannerTest {
         Membership initial = new Membership(0, false, new TreeSet<>(ONE_TO_THREE), ONE_TO_THREE, 1);
         Step store = new Step.SetMembers(0, List.of(1, 2, 3));
         assertThat(THREE.next(pods("NNN"), initial)).isEqualTo(store);
-        assertThat(new Planner(5).prepare(initial)).isEqualTo(store);
     }
 
     @Test
