@@ -43,7 +43,7 @@ public final class Cleanup implements Closeable {
         resource.close();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             markExiting();
         }
     }

@@ -99,7 +99,7 @@ final class FaultRun {
     }
 
     private String crash() {
-        return history.all(Crash.class).get(0).toString();
+        return history.all(Crash.class).getFirst().toString();
     }
 
     private void injectFaults() throws InterruptedException {

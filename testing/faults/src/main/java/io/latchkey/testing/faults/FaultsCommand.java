@@ -271,7 +271,7 @@ public final class FaultsCommand implements Callable<Integer> {
         for (int attempt = 1; ; attempt++) {
             try {
                 return Files.createDirectory(parent.resolve(attempt == 1 ? name : name + "." + attempt));
-            } catch (FileAlreadyExistsException e) {
+            } catch (FileAlreadyExistsException _) {
                 // Try the next suffix.
             }
         }

@@ -33,8 +33,8 @@ public record Analysis(List<CheckResult> results, List<String> problems) {
         if (!replicas.isEmpty()) {
             ReplicaCheck.durability(writes, replicas, durability);
         }
-        if (!replicas.isEmpty() && replicas.get(0).znodes().containsKey(Layout.MARKERS)) {
-            CommitOrder order = new CommitOrder(writes, replicas.get(0));
+        if (!replicas.isEmpty() && replicas.getFirst().znodes().containsKey(Layout.MARKERS)) {
+            CommitOrder order = new CommitOrder(writes, replicas.getFirst());
             OrderCheck.linearizability(history.all(Operation.class), order, linearizability);
             OrderCheck.sessionOrder(history.all(Operation.class), order, sessions);
             WatchCheck.check(history.all(WatchStep.class), order, watches);

@@ -69,10 +69,11 @@ final class OrderCheck {
             long position = floor;
             if (operation.outcome() == Outcome.UNEXPECTED) {
                 violation(operation, "failed with the unexpected error " + operation.error());
-            } else if (operation instanceof Write write) {
-                position = positionOf(write, floor);
-            } else if (operation instanceof Read read && read.outcome() == Outcome.OK) {
-                position = positionOf(read, floor);
+            } else {
+                position = switch (operation) {
+                    case Write write -> positionOf(write, floor);
+                    case Read read -> read.outcome() == Outcome.OK ? positionOf(read, floor) : floor;
+                };
             }
             completed.put(
                     operation.end(), Math.max(position, completed.lastEntry().getValue()));

@@ -35,7 +35,7 @@ final class ReplicaCheck {
      * @param end the time at which violations are reported
      */
     static void equality(List<Replica> replicas, int servers, CommitOrder order, long end, CheckResult result) {
-        Replica first = replicas.get(0);
+        Replica first = replicas.getFirst();
         for (Replica other : replicas.subList(1, replicas.size())) {
             Stream.concat(first.znodes().keySet().stream(), other.znodes().keySet().stream())
                     .filter(path -> !Objects.equals(

@@ -53,7 +53,7 @@ final class RoleMonitor implements AutoCloseable {
                 long since = last != null && last.role == role ? last.since : polled;
                 statuses.put(server, new Status(server, role, since, polled));
             } while (!closed.await(INTERVAL_MS, TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -68,7 +68,7 @@ final class RoleMonitor implements AutoCloseable {
                 return Role.LEADER;
             }
             return response.contains("Mode: follower") ? Role.FOLLOWER : Role.NO_QUORUM;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Role.UNREACHABLE;
         }
     }

@@ -85,7 +85,7 @@ final class Server {
 
     void awaitExit() {
         if (process != null) {
-            process.onExit().join();
+            Processes.awaitExit(process);
         }
         process = null;
         paused = false;

@@ -79,7 +79,7 @@ public final class FaultInjector {
                 switch (fault) {
                     // An earlier fault of the episode may have left the cluster without a leader.
                     case KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER, POWER_LEADER ->
-                        List.of(cluster.leader().orElse(shuffled.get(0)));
+                        List.of(cluster.leader().orElse(shuffled.getFirst()));
                     case KILL_MINORITY, PAUSE_MINORITY, ISOLATE_MINORITY, BRIDGE, FLAP_MINORITY ->
                         shuffled.subList(0, minority);
                     case KILL_MAJORITY -> shuffled.subList(0, minority + 1);

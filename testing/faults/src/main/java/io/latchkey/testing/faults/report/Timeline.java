@@ -13,6 +13,7 @@ import io.latchkey.testing.faults.history.Read;
 import io.latchkey.testing.faults.history.RoleChange;
 import io.latchkey.testing.faults.history.RoleChange.Role;
 import io.latchkey.testing.faults.history.WatchStep;
+import io.latchkey.testing.faults.history.Write;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -231,10 +232,10 @@ public final class Timeline {
     }
 
     private static String colorOf(Operation operation) {
-        if (operation instanceof Read read) {
-            return read.synced() ? GREEN : GRAY;
-        }
-        return BLUE;
+        return switch (operation) {
+            case Read read -> read.synced() ? GREEN : GRAY;
+            case Write _ -> BLUE;
+        };
     }
 
     private void drawTimeAxis() {

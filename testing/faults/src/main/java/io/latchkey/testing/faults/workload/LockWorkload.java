@@ -35,6 +35,8 @@ final class LockWorkload implements AutoCloseable {
     private final History history;
     private final Random seeds;
     private final List<LockClient> clients = new ArrayList<>();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     LockWorkload(History history, Random seeds) {
         this.history = history;
@@ -73,22 +75,20 @@ final class LockWorkload implements AutoCloseable {
     /** HTTP clients reach every server, so that they also use both sides of a partition. */
     private List<Contender> httpContenders(ProcessCluster cluster) {
         List<Contender> all = new ArrayList<>();
-        HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         List<String> addresses =
                 cluster.ids().stream().map(cluster::httpAddress).toList();
         for (int i = 0; i < HTTP_LOCKS * CONTENDERS; i++) {
             String lock = HolderKind.HTTP.lock(i / CONTENDERS);
-            all.add(httpContender(contender(lock, i), lock, http, addresses));
+            all.add(httpContender(contender(lock, i), lock, addresses));
         }
         for (int i = 0; i < SILENT_HTTP_LOCKS; i++) {
             String lock = HolderKind.SILENT_HTTP.lock(i);
-            all.add(httpContender(lock, lock, http, addresses));
+            all.add(httpContender(lock, lock, addresses));
         }
         return all;
     }
 
-    private Contender httpContender(String name, String lock, HttpClient http, List<String> addresses) {
+    private Contender httpContender(String name, String lock, List<String> addresses) {
         LeaseApi api = new LeaseApi(http, addresses, history, random());
         return new Contender(name, new HttpContender(name, lock, api, history, random()), false);
     }
@@ -118,5 +118,6 @@ final class LockWorkload implements AutoCloseable {
     @Override
     public void close() {
         clients.forEach(LockClient::close);
+        http.shutdownNow();
     }
 }

@@ -110,7 +110,7 @@ final class RegisterClient implements Worker {
         KeeperException.Code code = KeeperException.Code.OPERATIONTIMEOUT; // If the end of the run interrupts it.
         long start = history.now();
         try {
-            stat = ((OpResult.SetDataResult) zooKeeper.multi(transaction).get(0)).getStat();
+            stat = ((OpResult.SetDataResult) zooKeeper.multi(transaction).getFirst()).getStat();
             code = KeeperException.Code.OK;
         } catch (KeeperException e) {
             code = e.code();

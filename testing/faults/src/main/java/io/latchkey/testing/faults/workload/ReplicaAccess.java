@@ -135,7 +135,7 @@ public final class ReplicaAccess implements AutoCloseable {
     public void close() {
         try {
             session.close();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -93,7 +93,7 @@ public final class Workload implements AutoCloseable {
             } finally {
                 worker.close();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             log.debug("{} stopped", name);
         } catch (IOException | RuntimeException | Error e) {
             log.error("{} failed", name, e);
@@ -132,7 +132,7 @@ public final class Workload implements AutoCloseable {
                     failure.compareAndSet(null, "client " + thread.getName() + " did not stop");
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         locks.close();
