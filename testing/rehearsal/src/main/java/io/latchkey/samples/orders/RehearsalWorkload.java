@@ -32,7 +32,7 @@ class RehearsalWorkload {
             ConfigValue<PoolProperties> pool,
             HealthIndicator latchkeyHealthIndicator) {
         return arguments -> {
-            String dedicatedLock = arguments.getNonOptionArgs().get(0);
+            String dedicatedLock = arguments.getNonOptionArgs().getFirst();
             Workload.publish(config, dedicatedLock);
             Workload.repeat(
                     "orders", () -> Workload.read(() -> describe(pool.get()), state(latchkeyHealthIndicator.health())));

@@ -29,8 +29,8 @@ final class Application {
 
     final String name;
     final Client client;
-    final Route route;
 
+    private final Route route;
     private final Path module;
     private final Deployment deployment;
     private final Transcript transcript;

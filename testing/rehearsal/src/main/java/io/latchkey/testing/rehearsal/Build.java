@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 record Build(Path sources, Path archive, Distribution servers) {
     /** The commit from which the rehearsal upgrades, and to which it downgrades. */
-    static final String RELEASED = "8aeeb9e63";
+    static final String RELEASED = "1f6f61ef4";
 
     /** Nine processes share this machine, so they do without the optimizing compiler. */
     static final String JVM_OPTION = "-XX:TieredStopAtLevel=1";
@@ -26,7 +26,12 @@ record Build(Path sources, Path archive, Distribution servers) {
                 sources,
                 archive);
         // The first command and the first server each create a class data archive, which takes seconds on one core.
-        sh("\"$2/bin/latchkey\" --help & \"$2/bin/latchkey\" server --help; wait $!", sources, archive);
+        // The training run of the earlier release hangs if the common pool has only one worker.
+        sh("""
+                LATCHKEY_COMMAND_JAVA_OPTS=-XX:ActiveProcessorCount=4 "$2/bin/latchkey" --help &
+                "$2/bin/latchkey" server --help
+                wait $!
+                """, sources, archive);
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
     }
 

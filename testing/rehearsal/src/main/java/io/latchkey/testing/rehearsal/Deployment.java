@@ -1,5 +1,6 @@
 package io.latchkey.testing.rehearsal;
 
+import io.latchkey.testing.faults.cluster.Processes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,6 @@ final class Deployment implements Closeable {
 
     private final Transcript transcript;
     private final Map<Integer, Process> processes = new HashMap<>();
-    private final Map<Integer, Build> versions = new HashMap<>();
     private Build build;
 
     Deployment(Build build, Path directory, Transcript transcript) {
@@ -91,11 +91,6 @@ final class Deployment implements Closeable {
         return build;
     }
 
-    /** Returns whether the server was last started with the given version. */
-    boolean runs(int id, Build version) {
-        return version.equals(versions.get(id));
-    }
-
     /** Selects the version of the processes that start from now on. */
     void install(Build version) {
         build = version;
@@ -115,7 +110,6 @@ final class Deployment implements Closeable {
             Process running = processes.get(id);
             if (running == null || !running.isAlive()) {
                 transcript.note("starting server " + id);
-                versions.put(id, build);
                 processes.put(
                         id, build.servers().startServer(config(id), config(id).resolveSibling("server.log")));
             }
@@ -190,9 +184,7 @@ final class Deployment implements Closeable {
     public void close() throws IOException {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         topology.close();
-        process(List.of("sh", "-c", "umount --lazy server-*/disk"))
-                .start()
-                .onExit()
-                .join();
+        Processes.awaitExit(
+                process(List.of("sh", "-c", "umount --lazy server-*/disk")).start());
     }
 }

@@ -24,15 +24,6 @@ final class Invariants {
 
     private record Restart(String application, long start, long end) {}
 
-    private record EarlierReleaseStop(long start, long end, List<String> distant) {
-        boolean explains(Observation failure) {
-            return failure.subject().equals(Workload.PUBLISH)
-                    && distant.contains(failure.application())
-                    && failure.start() <= end
-                    && failure.end() >= start;
-        }
-    }
-
     /** The two invariants that {@link Fleet} checks during the run, because the operator waits for them. */
     final CheckResult reporting = new CheckResult("stale is reported");
 
@@ -44,7 +35,6 @@ final class Invariants {
     private final List<Publication> publications = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final List<Restart> restarts = new ArrayList<>();
-    private final List<EarlierReleaseStop> earlierReleaseStops = new ArrayList<>();
     private final Duration interruptionMax;
 
     Invariants(Duration interruptionMax) {
@@ -63,14 +53,6 @@ final class Invariants {
     /** Allows any wait that overlaps the time from the stop signal to the new process, because a shutdown skips turns. */
     void restarted(String application, long start, long end) {
         restarts.add(new Restart(application, start, end));
-    }
-
-    /**
-     * Allows a publish of the distant applications to fail while a server of the earlier release stops. That release
-     * waits only 250 ms for the first request of a new connection, which is less than their TLS handshake takes.
-     */
-    void stoppedEarlierRelease(long start, long end, List<String> distant) {
-        earlierReleaseStops.add(new EarlierReleaseStop(start, end, distant));
     }
 
     Analysis check(List<Observation> observations, List<String> problems) {
@@ -196,9 +178,9 @@ final class Invariants {
                         && step.end() >= from);
     }
 
-    private boolean isAllowed(Observation failure, Impact impact) {
+    private static boolean isAllowed(Observation failure, Impact impact) {
         return switch (impact) {
-            case NONE -> earlierReleaseStops.stream().anyMatch(stop -> stop.explains(failure));
+            case NONE -> false;
             case UNANSWERED_PUBLISH -> failure.subject().equals(Workload.PUBLISH);
             case INTERRUPTION -> failure.kind() == Kind.FAILED;
             case OUTAGE -> true;

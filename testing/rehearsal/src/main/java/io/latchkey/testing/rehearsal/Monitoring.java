@@ -45,7 +45,7 @@ final class Monitoring {
 
     private Replay replay() throws IOException, InterruptedException {
         List<Scrape> scrapes = scraper.since(start);
-        Replay replay = new Replay(scrapes, steady == null ? scrapes.get(scrapes.size() - 1) : steady, origin);
+        Replay replay = new Replay(scrapes, steady == null ? scrapes.getLast() : steady, origin);
         steady = null;
         return replay;
     }

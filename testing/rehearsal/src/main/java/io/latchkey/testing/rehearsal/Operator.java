@@ -141,7 +141,7 @@ final class Operator {
 
     /** Returns the server that suffers a fault. It is the leader in two of three cases. */
     private int target(List<Integer> servers) throws IOException, InterruptedException {
-        return random.nextBoolean() ? leader() : servers.get(0);
+        return random.nextBoolean() ? leader() : servers.getFirst();
     }
 
     private int leader() throws IOException, InterruptedException {
@@ -205,16 +205,8 @@ final class Operator {
     }
 
     private void restart(List<Integer> servers) throws IOException, InterruptedException {
-        List<String> distant = fleet.applications.stream()
-                .filter(application -> application.route == Route.DISTANT)
-                .map(application -> application.name)
-                .toList();
         for (int id : servers) {
-            long stopping = transcript.now();
             cluster.stop(id, false);
-            if (!cluster.runs(id, latest)) {
-                invariants.stoppedEarlierRelease(stopping, transcript.now(), distant);
-            }
             cluster.start(List.of(id));
             cluster.until("latchkey status");
         }

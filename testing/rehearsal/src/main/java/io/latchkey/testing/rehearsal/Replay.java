@@ -80,7 +80,7 @@ record Replay(List<Scrape> scrapes, Scrape steady, Instant origin) {
             Double value = sample.apply(scrape);
             values.add(value == null || value.isNaN() ? "stale" : number(value == 0 ? 0 : value - offset));
         }
-        Scrape last = scrapes.get(scrapes.size() - 1);
+        Scrape last = scrapes.getLast();
         Double to = sample.apply(last);
         if (to == null || to.isNaN()) {
             return values.toString();

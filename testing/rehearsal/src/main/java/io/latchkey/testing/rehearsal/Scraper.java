@@ -93,7 +93,7 @@ final class Scraper implements Closeable {
                 servers.put(id, response.statusCode() == 200 ? parse(response.body()) : Map.of());
             } catch (IOException e) {
                 transcript.note("cannot scrape server " + id + ": " + e);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 break;
             }
@@ -114,5 +114,6 @@ final class Scraper implements Closeable {
     @Override
     public void close() {
         thread.shutdownNow();
+        http.shutdownNow();
     }
 }

@@ -50,26 +50,6 @@ class InvariantsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "distant, FAILED 5 15 publish error, VALID",
-        "direct, FAILED 5 15 publish error, INVALID",
-        "distant, FAILED 5 15 dispatcher error, INVALID",
-        "distant, FAILED 5 9 publish error, INVALID",
-        "distant, FAILED 21 25 publish error, INVALID"
-    })
-    void a_stop_of_the_earlier_release_excuses_only_a_concurrent_distant_publish(
-            String application, String line, Verdict verdict) {
-        invariants.stoppedEarlierRelease(10, 20, List.of("distant"));
-        invariants.performed(Operation.UPGRADE, 0, 100);
-        List<Observation> observations = List.of(Observation.parse(application, "@ " + line, 0));
-
-        assertThat(invariants.check(observations, List.of()).results())
-                .filteredOn(result -> result.name().equals("availability"))
-                .extracting(CheckResult::verdict)
-                .containsExactly(verdict);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
         "java, 20, 30, VALID",
         "java, 20, 90, VALID",
         "java, 0, 1, INVALID",
