@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
@@ -30,9 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Pins the stored form of every record. The requests in {@code golden/requests.txt} were sent to a released server,
- * which produced the backup and the records named after its commit. Those files must never change. The same requests
- * produce {@code current.txt}; after an intended format change, replace it with the file that the failure names.
+ * Pins the stored form of every record. The requests in {@code golden/requests.txt} produce {@code current.txt}; after an
+ * intended format change, replace it with the file that the failure names. {@link OldDataTest} reads the earlier forms.
  */
 class GoldenRecordsTest {
     private static final String SHOP = "namespaces/shop/";
@@ -56,23 +54,6 @@ class GoldenRecordsTest {
         nodes.close();
     }
 
-    @Test
-    void backup_of_an_earlier_release_restores_to_the_same_records() throws Exception {
-        new BackupRestore(line -> {})
-                .run(golden("f5332747.backup"), dir, dir, new BackupRestore.Options(null, false, false));
-        start();
-        EmbeddedNodes.until("the tree is visible", () -> tree.get().zxid() > 0);
-
-        assertThat(lines(records()))
-                .containsAll(Files.readAllLines(golden("f5332747.txt")).stream()
-                        .filter(line -> !line.matches("/latchkey/(rollouts/shop/[23]|gray/shop/4)[ /].*"))
-                        .toList());
-        assertMeaning("OVERRIDE");
-        assertTokenRotates();
-        assertKeysCanBeDescribed();
-        assertKeysCanBeClaimed();
-    }
-
     private void assertKeysCanBeDescribed() throws Exception {
         String path = "/latchkey/descriptions/shop/limit";
         ann.ok("POST", SHOP + "descriptions", "{\"changes\":[{\"key\":\"limit\",\"description\":\"Per day\"}]}");
@@ -81,7 +62,6 @@ class GoldenRecordsTest {
         assertThat(records()).containsEntry(path, "{\"v\":1,\"key\":\"limit\",\"text\":\"Per day\"}");
     }
 
-    /** Earlier releases store no data in the rollout folder. */
     private void assertKeysCanBeClaimed() throws Exception {
         int claim = ann.ok("POST", SHOP + "claims", "{\"keys\":[\"limit\"]}").getInteger("claim");
         EmbeddedNodes.until("the claim is visible", () -> records().containsKey("/latchkey/rollouts/shop"));
@@ -131,14 +111,16 @@ class GoldenRecordsTest {
                 .toList();
         Path written = Files.write(Files.createDirectories(Path.of("target")).resolve("golden-current.txt"), actual);
         assertThat(actual).as("%s", written.toAbsolutePath()).isEqualTo(Files.readAllLines(golden("current.txt")));
-        assertMeaning("ROLLBACK");
+        assertMeaning();
+        assertTokenRotates();
+        assertKeysCanBeDescribed();
+        assertKeysCanBeClaimed();
     }
 
-    /** @param overriddenUndo the kind that the writing build gave to an undo that bypassed review */
-    private void assertMeaning(String overriddenUndo) {
+    private void assertMeaning() {
         assertThat(rows(ann.get(SHOP + "releases"), "releases", "kind author comment restores approvedBy overriddenBy"))
                 .containsExactly(
-                        overriddenUndo + "|ann|revert|5|null|ann",
+                        "ROLLBACK|ann|revert|5|null|ann",
                         "CHANGE|ann|reviewed|null|[\"ben\"]|null",
                         "OVERRIDE|ann|incident|null|null|ann",
                         "ROLLBACK|ann|too high|null|null|null",
