@@ -5,7 +5,7 @@ import io.latchkey.client.FencingToken;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.ServiceUnavailableException;
-import io.latchkey.spring.internal.connection.LockClients;
+import io.latchkey.spring.internal.names.LockName;
 import io.latchkey.spring.internal.task.TaskLock;
 import io.latchkey.spring.internal.task.TaskLocks;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A task is an ordinary lock with a {@link AcquireOptions#withMinHold minimum hold}. It stays locked for {@code
  * lockAtLeastFor}, or for {@code lockAtMostFor} if the application crashes while it runs. Both use the servers' clock,
- * so application clocks do not have to be synchronized. With ZooKeeper, or below feature level 6, a counter with the
+ * so application clocks do not have to be synchronized. With the standard ZooKeeper protocol, a counter with the
  * lock's name stores the deadline instead.
  */
 public final class LatchkeyLockProvider implements ExtensibleLockProvider {
@@ -79,7 +79,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     @Override
     public Optional<SimpleLock> lock(LockConfiguration task) {
         LockClient connected = client.get();
-        String name = LockClients.lockName(prefix, task.getName(), connected);
+        String name = LockName.ofTask(prefix, task.getName());
         try {
             return TaskLocks.tryAcquire(connected, name, task.getLockAtMostFor())
                     .map(lock -> begin(task, lock));

@@ -2,9 +2,7 @@ package io.latchkey.spring;
 
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockClient;
-import io.latchkey.spring.internal.names.KeyText;
-import io.latchkey.spring.internal.names.LockNames;
-import io.latchkey.spring.internal.names.LockPair;
+import io.latchkey.spring.internal.names.LockName;
 import io.latchkey.spring.internal.names.RegistryKeys;
 import java.time.Duration;
 import java.util.Map;
@@ -75,7 +73,7 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
      */
     @Override
     public void renewLock(Object key) {
-        String text = RegistryKeys.of(key).canonical();
+        String text = RegistryKeys.of(key);
         Held mine = held.get(mine(text));
         if (mine == null) {
             throw new IllegalStateException("lock " + text + " is not held by this thread");
@@ -97,11 +95,9 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     /** Stateless, so two objects with the same key are the same lock. */
     private final class RegistryLock implements Lock {
         private final String key;
-        private final LockNames names;
 
-        private RegistryLock(KeyText key) {
-            this.key = key.canonical();
-            this.names = LockNames.of(prefix, key);
+        private RegistryLock(String key) {
+            this.key = key;
         }
 
         /** Returns the view that this thread holds, or a new one. */
@@ -110,13 +106,10 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
             if (mine != null) {
                 return mine.view();
             }
-            LockClient connected = client.get();
-            Lock view = connected.lock(names.name()).throughOutages().asLock();
-            return names.legacy() == null
-                    ? view
-                    : new LockPair(
-                            view,
-                            connected.lock(names.legacy()).throughOutages().asLock());
+            return client.get()
+                    .lock(LockName.ofRegistryKey(prefix, key))
+                    .throughOutages()
+                    .asLock();
         }
 
         private void entered(Lock view) {

@@ -2,8 +2,6 @@ package io.latchkey.spring.internal.connection;
 
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockUsage;
-import io.latchkey.spring.internal.names.KeyText;
-import io.latchkey.spring.internal.names.LockNames;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,15 +44,5 @@ public record LockClients(ObjectProvider<LazyClient<LockClient>> ours, ObjectPro
         } else {
             lazy.onceOpen(then);
         }
-    }
-
-    /**
-     * Returns {@code prefix/name} if every release accepts that lock name. Otherwise the name is replaced by a UUID derived from
-     * it, which is the same in every instance.
-     */
-    public static String lockName(String prefix, String name, LockClient client) {
-        LockNames names = LockNames.of(prefix, KeyText.of(name));
-        return client.lock(names.legacy() != null ? names.legacy() : names.name())
-                .name();
     }
 }

@@ -4,6 +4,7 @@ import io.latchkey.client.DLock;
 import io.latchkey.client.LockInfo;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Describes the holder of a lock that a call could not acquire. */
 final class HolderLookup {
@@ -19,8 +20,12 @@ final class HolderLookup {
         return lock.holderAsync()
                 .toCompletableFuture()
                 .thenApply(holder -> holder.map(HolderLookup::clause).orElse("the holder has released it since"))
-                .exceptionally(failure -> "the holder is unknown: " + failure.getMessage())
-                .completeOnTimeout("the holder is unknown: no server responded", TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                // The application's callbacks must not run on the JVM's shared timer thread.
+                .exceptionallyAsync(
+                        failure -> "the holder is unknown: "
+                                + (failure instanceof TimeoutException ? "no server responded" : failure.getMessage()),
+                        Thread::startVirtualThread);
     }
 
     private static String clause(LockInfo.Entry holder) {

@@ -33,24 +33,6 @@ final class LockAcquirer {
      */
     Optional<HeldLock> acquire(LockedMethod method, LockedMethod.Request request) throws InterruptedException {
         long startNanos = MonotonicClock.system().nanos();
-        Optional<HeldLock> held = acquire(method, request, request.names().name(), startNanos);
-        String legacy = request.names().legacy();
-        if (held.isEmpty() || legacy == null) {
-            return held;
-        }
-        Optional<HeldLock> both = Optional.empty();
-        try {
-            both = acquire(method, request, legacy, startNanos).map(held.get()::withLegacy);
-            return both;
-        } finally {
-            if (both.isEmpty()) {
-                held.get().close();
-            }
-        }
-    }
-
-    private Optional<HeldLock> acquire(LockedMethod method, LockedMethod.Request request, String name, long startNanos)
-            throws InterruptedException {
         DLock lock = null;
         Optional<LockLease> lease = Optional.empty();
         boolean stopping;
@@ -60,7 +42,7 @@ final class LockAcquirer {
             try {
                 LockClient client = LockClientSource.await(clients.client(
                         stopping ? Duration.ZERO : request.options().waitAtMost(), method.skips()));
-                lock = client.lock(name);
+                lock = client.lock(request.name());
                 lease = lock.reenterIfHeldByCurrentThread();
                 if (lease.isEmpty() && !stopping) {
                     lease = awaitGrant(client, lock.throughOutages(), request.remainingSince(startNanos));

@@ -7,7 +7,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.spring.LockHeldException;
 import io.latchkey.spring.Locked;
 import io.latchkey.spring.internal.names.ExpressionKeys;
-import io.latchkey.spring.internal.names.LockNames;
+import io.latchkey.spring.internal.names.LockName;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,7 +225,7 @@ final class LockedMethod {
     }
 
     /** The lock name and the options of one call. */
-    record Request(LockNames names, AcquireOptions options) {
+    record Request(String name, AcquireOptions options) {
         /** Returns the options with the time that was spent connecting deducted from the wait. */
         AcquireOptions remainingSince(long startNanos) {
             Duration wait = options.waitAtMost();
@@ -249,7 +249,7 @@ final class LockedMethod {
         }
         var context = new MethodBasedEvaluationContext(call.getThis(), method, call.getArguments(), PARAMETER_NAMES);
         context.setBeanResolver(new BeanFactoryResolver(beans));
-        LockNames.Builder parts = new LockNames.Builder();
+        LockName parts = new LockName();
         for (Expression part : name) {
             if (part instanceof LiteralExpression) {
                 parts.addLiteral(part.getExpressionString());

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -61,20 +60,7 @@ final class ReactiveLocking {
                     clients.client(request.options().waitAtMost(), method.skips());
             endOnShutdown(connected, method::stoppingException);
             return observe(connected)
-                    .flatMapMany(client ->
-                            underLock(method, request, request.names().name(), startNanos, client, context, held -> {
-                                String legacy = request.names().legacy();
-                                return legacy == null
-                                        ? call(held, call)
-                                        : underLock(
-                                                method,
-                                                request,
-                                                legacy,
-                                                startNanos,
-                                                client,
-                                                context,
-                                                second -> call(held.withLegacy(second), call));
-                            }));
+                    .flatMapMany(client -> underLock(method, request, startNanos, client, context, call));
         }));
     }
 
@@ -123,11 +109,11 @@ final class ReactiveLocking {
     private Flux<Object> underLock(
             LockedMethod method,
             LockedMethod.Request request,
-            String name,
             long startNanos,
             LockClient client,
             ContextView context,
-            Function<HeldLock, Flux<Object>> body) {
+            ProxyMethodInvocation call) {
+        String name = request.name();
         DLock lock = client.lock(name);
         Optional<HeldLock> outer = context.<HeldLock>getOrEmpty(new Key(name))
                 .or(() -> LockedInterceptor.TRANSACTIONS_PRESENT
@@ -147,7 +133,7 @@ final class ReactiveLocking {
                                         : observe(HolderLookup.describe(lock))
                                                 .flatMap(holder -> Mono.error(method.heldException(
                                                         name, request.options().waitAtMost(), holder))))
-                        .map(granted -> body.apply(new HeldLock(lock, method, granted)))
+                        .map(granted -> call(new HeldLock(lock, method, granted), call))
                         .defaultIfEmpty(Mono.justOrEmpty(method.skipValue()).flux())
                         .flatMapMany(work -> work),
                 lease -> lease.cancel(false) || lease.isCompletedExceptionally()
@@ -229,20 +215,16 @@ final class ReactiveLocking {
 
     private Flux<Object> call(HeldLock held, ProxyMethodInvocation call) {
         Flux<Object> work = proceed(held, call);
-        for (HeldLock part : held.parts()) {
-            if (held.method().interruptsIfLost()) {
-                work = work.takeUntilOther(observe(part.lease().lost().toCompletableFuture()));
-            }
+        if (held.method().interruptsIfLost()) {
+            work = work.takeUntilOther(observe(held.lease().lost().toCompletableFuture()));
         }
         return withLock(held, work.concatWith(Mono.fromRunnable(held::checkNotLost)));
     }
 
     private static Flux<Object> withLock(HeldLock held, Flux<Object> work) {
-        Flux<Object> result = work;
-        for (HeldLock part : held.parts()) {
-            result = result.contextWrite(context -> context.put(new Key(part.name()), part));
-        }
-        return result.contextWrite(context -> context.put(HeldLock.class, held).put(LockLease.class, held.lease()));
+        return work.contextWrite(context -> context.put(new Key(held.name()), held)
+                .put(HeldLock.class, held)
+                .put(LockLease.class, held.lease()));
     }
 
     /**

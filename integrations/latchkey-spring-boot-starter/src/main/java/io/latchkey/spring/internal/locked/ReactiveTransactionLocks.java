@@ -49,7 +49,7 @@ final class ReactiveTransactionLocks {
         try {
             synchronizations.add(release);
             share = lock.share();
-            share.parts().forEach(part -> transaction.getResources().putIfAbsent(new Key(part.name()), part));
+            transaction.getResources().putIfAbsent(new Key(share.name()), share);
         } finally {
             JOINING.unlock();
             release.share().complete(Optional.ofNullable(share));
@@ -75,7 +75,7 @@ final class ReactiveTransactionLocks {
         }
 
         private Mono<Boolean> release(HeldLock held) {
-            held.parts().forEach(part -> transaction.getResources().remove(new Key(part.name()), part));
+            transaction.getResources().remove(new Key(held.name()), held);
             return ReactiveLocking.observe(held.releaseAsync(timeout));
         }
     }

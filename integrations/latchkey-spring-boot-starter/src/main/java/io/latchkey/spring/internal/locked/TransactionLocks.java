@@ -61,7 +61,7 @@ final class TransactionLocks {
             held.put(key, share);
             TransactionSynchronizationManager.registerSynchronization(new Release(key, share, lock));
         }
-        rollBackIfLost(new HeldLock(share.lock(), lock.method(), share.lease(), share.legacy()));
+        rollBackIfLost(new HeldLock(share.lock(), lock.method(), share.lease()));
     }
 
     private static boolean isTransactionActive() {

@@ -33,8 +33,8 @@ public final class ExpressionKeys {
     private ExpressionKeys() {}
 
     /** Returns the text of a value for which {@link #unstableType} found nothing. */
-    public static KeyText of(Object value) {
-        return new KeyText(canonical(value, 0, true), text(value));
+    public static String of(Object value) {
+        return canonical(value, 0, true);
     }
 
     /**
@@ -45,20 +45,30 @@ public final class ExpressionKeys {
     private static String canonical(@Nullable Object value, int depth, boolean converted) {
         if (value == null || !varies(value, depth)) {
             return converted ? text(value) : String.valueOf(value);
-        } else if (value instanceof Date date) {
-            return utc(date);
-        } else if (value instanceof Calendar calendar) {
-            return calendar.toInstant().toString();
-        } else if (value instanceof Map<?, ?> map) {
-            return sorted(map.keySet(), depth)
-                    .map(key -> canonical(key, depth + 1, false) + "=" + canonical(map.get(key), depth + 1, false))
-                    .collect(Collectors.joining(", ", "{", "}"));
-        } else if (value instanceof Collection<?> || value.getClass().isArray()) {
-            Stream<?> elements = value instanceof Set<?> set ? sorted(set, depth) : contents(value).stream();
-            List<String> texts = elements.map(element -> canonical(element, depth + 1, converted))
-                    .toList();
-            return converted ? String.join(",", texts) : texts.toString();
         }
+        return switch (value) {
+            case Date date -> utc(date);
+            case Calendar calendar -> calendar.toInstant().toString();
+            case Map<?, ?> map ->
+                sorted(map.keySet(), depth)
+                        .map(key -> canonical(key, depth + 1, false) + "=" + canonical(map.get(key), depth + 1, false))
+                        .collect(Collectors.joining(", ", "{", "}"));
+            case Set<?> set -> joined(sorted(set, depth), depth, converted);
+            case Collection<?> elements -> joined(elements.stream(), depth, converted);
+            default ->
+                value.getClass().isArray()
+                        ? joined(contents(value).stream(), depth, converted)
+                        : withCanonicalParts(value, depth);
+        };
+    }
+
+    private static String joined(Stream<?> elements, int depth, boolean converted) {
+        List<String> texts = elements.map(element -> canonical(element, depth + 1, converted))
+                .toList();
+        return converted ? String.join(",", texts) : texts.toString();
+    }
+
+    private static String withCanonicalParts(Object value, int depth) {
         Map<String, String> replacements = new TreeMap<>(Comparator.reverseOrder()); // Longer matches come first.
         printedParts(value)
                 .forEach((label, part) -> replacements.put(label + part, label + canonical(part, depth + 1, false)));
@@ -145,14 +155,13 @@ public final class ExpressionKeys {
     private static List<?> contents(Object value) {
         if (value.getClass().isArray()) {
             return Arrays.asList(ObjectUtils.toObjectArray(value));
-        } else if (value instanceof Collection<?> elements) {
-            return new ArrayList<>(elements);
-        } else if (value instanceof Map<?, ?> map) {
-            return List.of(new ArrayList<>(map.keySet()), new ArrayList<>(map.values()));
         }
-        return value instanceof CharSequence || value instanceof Number
-                ? List.of()
-                : new ArrayList<>(printedParts(value).values());
+        return switch (value) {
+            case Collection<?> elements -> new ArrayList<>(elements);
+            case Map<?, ?> map -> List.of(new ArrayList<>(map.keySet()), new ArrayList<>(map.values()));
+            case CharSequence _, Number _ -> List.of();
+            default -> new ArrayList<>(printedParts(value).values());
+        };
     }
 
     /**

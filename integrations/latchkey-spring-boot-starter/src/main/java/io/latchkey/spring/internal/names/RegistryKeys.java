@@ -32,19 +32,19 @@ public final class RegistryKeys {
     private RegistryKeys() {}
 
     /** @throws IllegalArgumentException if the key is not serializable, or refers to itself */
-    public static KeyText of(Object key) {
+    public static String of(Object key) {
         if (key instanceof CharSequence
                 || key instanceof Number
                 || key instanceof Boolean
                 || key instanceof Character
                 || key instanceof Enum<?>
                 || key instanceof UUID) {
-            return KeyText.of(key.toString());
+            return key.toString();
         }
         String serialized = UUIDConverter.getUUID(key).toString();
         RegistryKeys walk = new RegistryKeys();
         String structure = walk.digest(key, 0);
-        return new KeyText(walk.serializationVaries ? structure : serialized, serialized);
+        return walk.serializationVaries ? structure : serialized;
     }
 
     private String digest(@Nullable Object value, int depth) {
@@ -56,7 +56,7 @@ public final class RegistryKeys {
             throw new IllegalArgumentException("a lock key must not be cyclic or nested more than " + NESTING_MAX
                     + " levels deep, but " + value.getClass().getTypeName() + " is; use an ID instead");
         }
-        String digest = LockNames.hash(structure(value, depth + 1));
+        String digest = LockName.hash(structure(value, depth + 1));
         serializationVaries |= !seen.add(digest)
                 || value instanceof Collection<?>
                 || value instanceof Map<?, ?>
@@ -66,25 +66,25 @@ public final class RegistryKeys {
     }
 
     private String structure(Object value, int depth) {
-        if (value instanceof Set<?> set) {
-            return "set"
-                    + set.stream()
-                            .map(element -> digest(element, depth))
-                            .sorted()
-                            .toList();
-        } else if (value instanceof Collection<?> list) {
-            return "list" + list.stream().map(element -> digest(element, depth)).toList();
-        } else if (value instanceof Object[] array) {
-            return "array" + structure(Arrays.asList(array), depth);
-        } else if (value instanceof Map<?, ?> map) {
-            return "map" + structure(map.entrySet(), depth);
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            return digest(entry.getKey(), depth) + "=" + digest(entry.getValue(), depth);
-        } else if (value instanceof Calendar calendar) {
-            return calendar.toInstant().toString();
-        } else if (value instanceof String text) {
-            return "string " + text;
-        }
+        return switch (value) {
+            case Set<?> set ->
+                "set"
+                        + set.stream()
+                                .map(element -> digest(element, depth))
+                                .sorted()
+                                .toList();
+            case Collection<?> list ->
+                "list" + list.stream().map(element -> digest(element, depth)).toList();
+            case Object[] array -> "array" + structure(Arrays.asList(array), depth);
+            case Map<?, ?> map -> "map" + structure(map.entrySet(), depth);
+            case Map.Entry<?, ?> entry -> digest(entry.getKey(), depth) + "=" + digest(entry.getValue(), depth);
+            case Calendar calendar -> calendar.toInstant().toString();
+            case String text -> "string " + text;
+            default -> structureOfFields(value, depth);
+        };
+    }
+
+    private String structureOfFields(Object value, int depth) {
         List<String> fields = new ArrayList<>();
         for (Field field : serializedFields(value)) {
             Object content = ReflectionUtils.getField(field, value);

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A task lock for servers without a minimum hold, in the format of earlier starters. A counter with the lock's name
+ * A task lock for the standard ZooKeeper protocol, which has no minimum hold. A counter with the lock's name
  * stores the deadline in milliseconds on the leader's clock, or 0 if the task is unlocked.
  */
 final class CounterTaskLock implements TaskLock {
@@ -103,7 +103,8 @@ final class CounterTaskLock implements TaskLock {
                     } else if (isOutage(failure)
                             && client.state() != ConnectionState.CLOSED
                             && nowMillis() < untilMillis) {
-                        CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                        CompletableFuture.delayedExecutor(
+                                        RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                                 .execute(() -> shorten(earliestMillis, released));
                     } else {
                         released.completeExceptionally(failure);

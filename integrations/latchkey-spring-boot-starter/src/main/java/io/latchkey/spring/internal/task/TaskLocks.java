@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Acquires task locks in the format that the servers support. Both formats acquire the same lock and respect the
- * counter, so they exclude each other during a rolling deployment. Thread-safe.
+ * counter, so a client that uses the standard ZooKeeper protocol and one that does not exclude each other. Thread-safe.
  */
 public final class TaskLocks {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLocks.class);
@@ -77,7 +77,7 @@ public final class TaskLocks {
         }
     }
 
-    /** Deletes the counter of a {@link CounterTaskLock}, or returns false if it still locks the task. */
+    /** Resets the elapsed deadline of a {@link CounterTaskLock}, or returns false if it still locks the task. */
     private static boolean clearCounter(LockClient client, String name, LockLease lease) throws InterruptedException {
         DCounter counter = client.counter(name);
         long untilMillis;
@@ -89,16 +89,8 @@ public final class TaskLocks {
             }
             throw e;
         }
-        if (untilMillis != 0
-                && (untilMillis > CounterTaskLock.grantedMillis(client, name, lease)
-                        || !counter.compareAndSet(untilMillis, 0))) {
-            return false;
-        }
-        try {
-            counter.delete();
-        } catch (LatchkeyException e) {
-            LOG.debug("The unused counter of task {} stays until the next run", name, e);
-        }
-        return true;
+        return untilMillis == 0
+                || (untilMillis <= CounterTaskLock.grantedMillis(client, name, lease)
+                        && counter.compareAndSet(untilMillis, 0));
     }
 }
