@@ -32,13 +32,13 @@
       <!-- Applications provide MicroProfile Config and its implementation, often SmallRye. -->
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
-      <version>3.18.1</version>
+      <version>4.3.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.helidon.config</groupId>
       <artifactId>helidon-config-mp</artifactId>
-      <version>3.2.12</version>
+      <version>4.5.8</version>
       <scope>test</scope>
     </dependency>
     <dependency>

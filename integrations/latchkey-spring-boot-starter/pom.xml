@@ -15,34 +15,28 @@
   <description>Spring Boot starter for live configuration, locks and leader election</description>
 
   <properties>
+    <!-- The starter compiles against the oldest supported Spring Boot, and the versions that belong to it. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.1.2</spring-boot-4.version>
-    <!-- The oldest supported Spring Boot, and the matching versions of other projects. -->
-    <oldest.spring-boot>3.2.0</oldest.spring-boot>
-    <oldest.spring>6.1.1</oldest.spring>
-    <oldest.spring-integration>6.2.0</oldest.spring-integration>
-    <oldest.spring-cloud>4.1.0</oldest.spring-cloud>
-    <spring-integration-6.version>6.5.10</spring-integration-6.version>
-    <spring-integration-7.version>7.1.2</spring-integration-7.version>
-    <!-- The version in Spring Boot 3. -->
-    <micrometer-3.version>1.15.12</micrometer-3.version>
-    <shedlock.version>7.10.1</shedlock.version>
-    <spring-cloud.version>4.3.0</spring-cloud.version>
-    <!-- for Spring Boot 4 -->
-    <spring-cloud-5.version>5.0.0</spring-cloud-5.version>
-    <!-- The version in Spring Boot 3. -->
-    <hikari.version>6.3.3</hikari.version>
-    <!-- Spring and Reactor as in Spring Boot 3; Kotlin is used only by tests -->
     <spring-6.version>6.2.19</spring-6.version>
-    <reactor-3.version>3.7.19</reactor-3.version>
-    <kotlin.version>2.3.0</kotlin.version>
-    <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
-    <!-- Used only by tests, in the versions of Spring Boot 3 and 4. -->
+    <spring-integration-6.version>6.5.10</spring-integration-6.version>
     <spring-security-6.version>6.5.11</spring-security-6.version>
-    <spring-security-7.version>7.1.2</spring-security-7.version>
-    <spring-7.version>7.0.10</spring-7.version>
-    <aspectj.version>1.9.25.1</aspectj.version>
-    <jasypt.version>3.0.5</jasypt.version>
+    <spring-cloud-4.version>4.3.3</spring-cloud-4.version>
+    <reactor-3.version>3.7.19</reactor-3.version>
+    <micrometer-3.version>1.15.12</micrometer-3.version>
+    <hikari.version>6.3.3</hikari.version>
+    <!-- The tests also run on the latest Spring Boot. -->
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-7.version>7.1.1</spring-7.version>
+    <spring-integration-7.version>7.2.1</spring-integration-7.version>
+    <spring-security-7.version>7.2.1</spring-security-7.version>
+    <spring-cloud-5.version>5.1.1</spring-cloud-5.version>
+    <shedlock.version>7.12.0</shedlock.version>
+    <!-- Used only by tests. -->
+    <kotlin.version>2.5.0</kotlin.version>
+    <kotlin-coroutines.version>1.11.0</kotlin-coroutines.version>
+    <aspectj.version>1.9.27</aspectj.version>
+    <!-- 7.3.0 does not follow from this library's release history, so it is not used. -->
+    <jasypt.version>4.0.4</jasypt.version>
     <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
     <test.e2e.groups>e2e</test.e2e.groups>
@@ -123,7 +117,7 @@
       <!-- Optional: supports its refresh scope. -->
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-context</artifactId>
-      <version>${spring-cloud.version}</version>
+      <version>${spring-cloud-4.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -319,6 +313,8 @@
                   </includes>
                   <classpathDependencyExcludes>
                     <exclude>org.springframework.boot:spring-boot-health</exclude>
+                    <!-- The server's version is older than the compiler. -->
+                    <exclude>org.jetbrains.kotlin:kotlin-stdlib</exclude>
                   </classpathDependencyExcludes>
                   <additionalClasspathDependencies>
                     <additionalClasspathDependency>
@@ -383,6 +379,8 @@
                     <exclude>org.yaml:snakeyaml</exclude>
                     <exclude>com.zaxxer:HikariCP</exclude>
                     <exclude>org.springframework.security:spring-security-core</exclude>
+                    <!-- The server's version is older than the compiler. -->
+                    <exclude>org.jetbrains.kotlin:kotlin-stdlib</exclude>
                   </classpathDependencyExcludes>
                   <additionalClasspathDependencies>
                     <additionalClasspathDependency>
@@ -494,6 +492,9 @@
                     <include>**/WithoutServerTest.java</include>
                     <include>**/SpringCloudTest.java</include>
                     <include>**/FileRulesCorpusTest.java</include>
+                    <include>**/LatchkeyPropertiesTest.java</include>
+                    <include>**/RejectionLogTest.java</include>
+                    <include>**/ConfigSnapshotTest.java</include>
                     <include>**/DataSourceTest.java</include>
                   </includes>
                   <skip>${test.variants.skip}</skip>
@@ -549,73 +550,6 @@
                       <groupId>org.springframework</groupId>
                       <artifactId>spring-test</artifactId>
                       <version>${spring-7.version}</version>
-                    </additionalClasspathDependency>
-                  </additionalClasspathDependencies>
-                </configuration>
-              </execution>
-              <execution>
-                <id>spring-boot-oldest</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/LinkageTest.java</include>
-                    <include>**/EmbeddedLatchkeyTest.java</include>
-                    <include>**/RejectionLogTest.java</include>
-                    <include>**/ConfigSnapshotTest.java</include>
-                  </includes>
-                  <skip>${test.variants.skip}</skip>
-                  <groups>any() | none()</groups>
-                  <reportNameSuffix>spring-boot-oldest</reportNameSuffix>
-                  <systemPropertyVariables>
-                    <spring-boot.expected>${oldest.spring-boot}</spring-boot.expected>
-                  </systemPropertyVariables>
-                  <classpathDependencyExcludes>
-                    <exclude>org.springframework.boot:*</exclude>
-                    <exclude>org.springframework:*</exclude>
-                    <exclude>org.springframework.integration:*</exclude>
-                    <exclude>org.springframework.cloud:*</exclude>
-                    <exclude>org.springframework.security:spring-security-core</exclude>
-                    <exclude>io.projectreactor:*</exclude>
-                    <exclude>ch.qos.logback:*</exclude>
-                    <exclude>com.zaxxer:HikariCP</exclude>
-                  </classpathDependencyExcludes>
-                  <additionalClasspathDependencies>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-actuator</artifactId>
-                      <version>${oldest.spring-boot}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-jdbc</artifactId>
-                      <version>${oldest.spring-boot}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-test</artifactId>
-                      <version>${oldest.spring-boot}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework</groupId>
-                      <artifactId>spring-test</artifactId>
-                      <version>${oldest.spring}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.integration</groupId>
-                      <artifactId>spring-integration-core</artifactId>
-                      <version>${oldest.spring-integration}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.cloud</groupId>
-                      <artifactId>spring-cloud-context</artifactId>
-                      <version>${oldest.spring-cloud}</version>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>com.h2database</groupId>
-                      <artifactId>h2</artifactId>
-                      <version>${h2.version}</version>
                     </additionalClasspathDependency>
                   </additionalClasspathDependencies>
                 </configuration>

@@ -131,7 +131,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                 if (connected != null) {
                     follow(connected);
                 } else {
-                    var unusedNext = over.thenRunAsync(this::connectLater);
+                    var unusedNext = over.thenRunAsync(this::connectLater, Thread::startVirtualThread);
                 }
             });
         }

@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +30,31 @@ record SourceSettings(
         Function<String, @Nullable String> source, Iterable<ConfigSource> others, UnaryOperator<String> literal) {
     private static final Logger LOG = LoggerFactory.getLogger(SourceSettings.class);
     private static final String OPTIONAL = "optional:";
+    private static final List<String> NAMES = Stream.of(
+                    "cipher.key",
+                    "cipher.key-file",
+                    "connect-timeout",
+                    "failover-file",
+                    "namespaces",
+                    "password",
+                    "servers",
+                    "snapshot-dir",
+                    "tls.ca",
+                    "tls.enabled",
+                    "token",
+                    "token-file",
+                    "user")
+            .map(name -> "latchkey." + name)
+            .toList();
+    /** The profile of a property or an environment variable. */
+    private static final Pattern PROFILE = Pattern.compile("^(%[^.]+\\.|_[A-Z0-9]+_)");
+
+    /**
+     * The variables that can only be meant for this source. The server, the CLI and Kubernetes define others, the last
+     * for every service whose name starts with {@code latchkey}.
+     */
+    private static final Pattern OUR_VARIABLE =
+            Pattern.compile("(?!.*_(SERVICE_HOST|PORT)(_|$))LATCHKEY_(CIPHER|TLS)_.+");
 
     private @Nullable String text(String name) {
         String value = source.apply("latchkey." + name);
@@ -45,13 +73,13 @@ record SourceSettings(
      * @throws RuntimeException if a required namespace cannot be read or a setting is invalid
      */
     List<ConfigSource> sources() {
+        others.forEach(other -> rejectUnknown(other.getPropertyNames()));
         List<String> namespaces = new ArrayList<>(List.of(text("namespaces", "").split("\\s*,\\s*")));
         namespaces.removeIf(String::isEmpty);
-        Collections.reverse(namespaces);
         List<ConfigSource> sources = new ArrayList<>();
         List<ConfigSource> above = new ArrayList<>();
         others.forEach(above::add);
-        for (String namespace : namespaces) {
+        for (String namespace : namespaces.reversed()) {
             boolean optional = namespace.startsWith(OPTIONAL);
             String prefix = optional ? namespace.substring(OPTIONAL.length()) : namespace;
             ConfigSource opened = new NamespaceConfigSource(prefix, sources.size(), List.copyOf(above), clientOptions())
@@ -62,12 +90,31 @@ record SourceSettings(
         return sources;
     }
 
+    /** Ignoring a misspelled setting could silently turn off TLS. */
+    private static void rejectUnknown(Set<String> names) {
+        for (String name : names) {
+            String setting = PROFILE.matcher(name).replaceFirst("");
+            // SmallRye also lists each variable in the form of a property.
+            boolean unknown = names.contains(variable(name))
+                    ? OUR_VARIABLE.matcher(variable(setting)).matches()
+                            && NAMES.stream().map(SourceSettings::variable).noneMatch(variable(setting)::equals)
+                    : setting.startsWith("latchkey.") && !NAMES.contains(setting);
+            if (unknown) {
+                throw new IllegalArgumentException("unknown Latchkey property " + name + "; must be one of " + NAMES);
+            }
+        }
+    }
+
+    private static String variable(String property) {
+        return property.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    }
+
     /** @throws IllegalArgumentException if a setting is invalid or conflicts with another */
     ClientOptions clientOptions() {
         ClientOptions.Builder options = ClientOptions.builder(text("servers", "localhost:2181"))
                 .environment(Map.of()) // The config sources map the variables to settings.
                 .connectTimeout(connectTimeout());
-        String ca = caFile();
+        String ca = text("tls.ca");
         if (ca != null) {
             options.tls(Path.of(ca));
         } else if (Boolean.parseBoolean(text("tls.enabled"))) {
@@ -84,17 +131,6 @@ record SourceSettings(
         }
         decrypt(options, text("cipher.key"), text("cipher.key-file"));
         return options.build();
-    }
-
-    private @Nullable String caFile() {
-        String ca = text("tls.ca");
-        String alias = text("tls.authority");
-        if (ca != null && alias != null && !alias.equals(ca)) {
-            throw new IllegalArgumentException(
-                    "latchkey.tls.ca ('" + ca + "') and its deprecated alias latchkey.tls.authority ('" + alias
-                            + "') must not differ; remove latchkey.tls.authority");
-        }
-        return ca == null ? alias : ca;
     }
 
     private void decrypt(ClientOptions.Builder options, @Nullable String key, @Nullable String file) {

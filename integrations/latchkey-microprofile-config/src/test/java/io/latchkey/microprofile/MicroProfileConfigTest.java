@@ -10,6 +10,7 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.protocol.AccessToken;
 import io.latchkey.test.LatchkeyServer;
 import io.quarkus.test.config.Launcher;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
@@ -36,6 +38,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the config source with SmallRye, which Quarkus uses, and with Helidon. An application has only one
@@ -262,26 +266,51 @@ class MicroProfileConfigTest {
         close(same);
     }
 
-    @Test
-    void deprecated_ca_property_still_enables_tls() throws Exception {
-        String ca = TLS.resolve("server.crt").toString();
-        SmallRyeConfig config =
-                config("common", "latchkey.servers", server.tlsConnectString(), "latchkey.tls.authority", ca);
-        assertThat(config.getValue("currency", String.class)).isEqualTo("CNY");
-        close(config);
+    @ParameterizedTest
+    @ValueSource(strings = {"latchkey.tls.authority", "%prod.latchkey.tls.authority", "latchkey.namespace"})
+    void unknown_property_fails_startup(String name) {
+        assertThatThrownBy(() -> config("", name, "secret"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("unknown Latchkey property " + name)
+                .hasMessageNotContaining("secret");
     }
 
-    @Test
-    void ca_property_and_its_alias_must_not_differ() throws Exception {
-        String ca = TLS.resolve("server.crt").toString();
-        String[] both = {
-            "latchkey.servers", server.tlsConnectString(), "latchkey.tls.ca", ca, "latchkey.tls.authority", ca
-        };
-        close(config("common", both));
-        both[both.length - 1] = "other.crt";
-        assertThatThrownBy(() -> config("common", both))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("latchkey.tls.ca", "latchkey.tls.authority", "other.crt");
+    private static SmallRyeConfig withVariable(String name) {
+        ConfigProviderResolver.setInstance(new SmallRyeConfigProviderResolver());
+        return new SmallRyeConfigBuilder()
+                .addDiscoveredSources()
+                .withSources(new EnvConfigSource(Map.of(name, "1"), 300))
+                .build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LATCHKEY_TLS_AUTHORITY", "_PROD_LATCHKEY_TLS_AUTHORITY"})
+    void unknown_variable_for_tls_fails_startup(String name) {
+        assertThatThrownBy(() -> withVariable(name)).hasMessageContaining("unknown Latchkey property");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LATCHKEY_CIPHER_KEY_FILE",
+                "LATCHKEY_TOKEN_FILE",
+                "LATCHKEY_PORT",
+                "LATCHKEY_SERVICE_HOST",
+                "LATCHKEY_TLS_PORT_2281_TCP",
+                "LATCHKEY_API"
+            })
+    void known_variable_or_one_of_another_program_is_accepted(String name) {
+        assertThat(withVariable(name).getValue(name, String.class)).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latchkey.token-file", "latchkey.tls.ca"})
+    void unusable_file_fails_startup_even_with_an_optional_namespace(String name, @TempDir Path dir) throws Exception {
+        for (Path file : List.of(dir.resolve("missing"), Files.createFile(dir.resolve("empty")))) {
+            assertThatThrownBy(() -> config("optional:common", name, file.toString()))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining(file.toString());
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.latchkey.spring.internal.connection.ClientOptionsMapper;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LockTracing;
 import io.latchkey.spring.internal.connection.ScopeCheck;
+import io.latchkey.spring.internal.connection.UnknownProperties;
 import io.latchkey.spring.internal.environment.EnabledProperty;
 import io.latchkey.spring.internal.refresh.ConfigWatchLifecycle;
 import io.latchkey.spring.internal.refresh.LiveConfigurationInitializer;
@@ -131,6 +132,7 @@ public class LatchkeyAutoConfiguration {
 
         @Override
         public void setEnvironment(Environment environment) {
+            UnknownProperties.reject(Binder.get(environment)); // No other bean can have connected yet.
             enabled = EnabledProperty.isEnabled(environment);
             if (!enabled) {
                 LOG.warn("latchkey.enabled is false: nothing is imported, locks fail, and no election is joined");

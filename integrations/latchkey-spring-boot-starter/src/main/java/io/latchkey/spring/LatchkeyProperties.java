@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * The {@code latchkey.*} configuration properties.
  *
  * @param servers the connect string, {@code host:port[,host:port...]}
- * @param token the access token, or null for none; {@code latchkey.token-file} reads it from a file instead
+ * @param token the access token, or null for none
+ * @param tokenFile a file with the access token, or null for none; ignored if there is a token or a user
  * @param user the user name, or null for none
  * @param password the user's password
  * @param tls the TLS settings
@@ -31,6 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record LatchkeyProperties(
         @DefaultValue("localhost:2181") String servers,
         @Nullable String token,
+        @Nullable String tokenFile,
         @Nullable String user,
         @Nullable String password,
         @DefaultValue Tls tls,
@@ -44,86 +45,13 @@ public record LatchkeyProperties(
         @Nullable String failoverFile,
         @DefaultValue Cipher cipher) {
 
-    /** The constructor that Spring Boot binds. */
-    @ConstructorBinding
-    public LatchkeyProperties {}
-
-    /**
-     * Creates properties without labels, snapshots, failover file or cipher.
-     *
-     * @deprecated does not support newer properties; bind the properties, or use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The suggested annotation would add a dependency.
-    public LatchkeyProperties(
-            String servers,
-            @Nullable String token,
-            @Nullable String user,
-            @Nullable String password,
-            Tls tls,
-            Duration sessionTimeout,
-            Duration connectTimeout,
-            Duration requestTimeout,
-            @Nullable String owner,
-            List<String> elections) {
-        this(
-                servers,
-                token,
-                user,
-                password,
-                tls,
-                sessionTimeout,
-                connectTimeout,
-                requestTimeout,
-                owner,
-                Map.of(),
-                elections,
-                null,
-                null,
-                new Cipher(null, null));
-    }
-
     /**
      * TLS settings.
      *
      * @param enabled whether to use TLS and verify servers against the JVM truststore
-     * @param authority a PEM file with CA certificates, which enables TLS and replaces the JVM truststore, or null for
-     *     none; set it with {@code latchkey.tls.ca} and read it with {@link #ca}
+     * @param ca a PEM file with CA certificates, which enables TLS and replaces the JVM truststore, or null for none
      */
-    public record Tls(boolean enabled, @Nullable String authority) {
-        /**
-         * The constructor that Spring Boot binds.
-         *
-         * @param ca the CA file, or null
-         * @param authority the deprecated alias of {@code ca}, or null
-         * @throws IllegalArgumentException if the two names have different values
-         */
-        @ConstructorBinding
-        public Tls(boolean enabled, @Nullable String ca, @Nullable String authority) {
-            this(enabled, ca != null ? ca : authority);
-            if (ca != null && authority != null && !authority.equals(ca)) {
-                throw new IllegalArgumentException(
-                        "latchkey.tls.ca ('" + ca + "') and its deprecated alias latchkey.tls.authority ('" + authority
-                                + "') must not differ; remove latchkey.tls.authority");
-            }
-        }
-
-        /** Returns the PEM file with CA certificates, or null if there is none. */
-        public @Nullable String ca() {
-            return authority;
-        }
-
-        /**
-         * Returns the CA file.
-         *
-         * @deprecated use {@link #ca}
-         */
-        @Deprecated
-        @Override
-        public @Nullable String authority() {
-            return authority;
-        }
-    }
+    public record Tls(boolean enabled, @Nullable String ca) {}
 
     /**
      * Keys for values that start with {@code {cipher}}. Without a key, these values stay encrypted.

@@ -12,12 +12,16 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.test.LatchkeyServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.config.ConfigDataResourceNotFoundException;
@@ -55,14 +59,10 @@ class ApplicationTest {
     }
 
     static ConfigurableApplicationContext run(String... more) {
-        return runWithCaProperty("latchkey.tls.ca", more);
-    }
-
-    private static ConfigurableApplicationContext runWithCaProperty(String property, String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.main.banner-mode=off",
                 "--latchkey.servers=" + server.tlsConnectString(),
-                "--" + property + "=" + TLS.resolve("server.crt"),
+                "--latchkey.tls.ca=" + TLS.resolve("server.crt"),
                 "--latchkey.token=" + token));
         arguments.addAll(List.of(more));
         return SpringApplication.run(Application.class, arguments.toArray(String[]::new));
@@ -108,24 +108,24 @@ class ApplicationTest {
     }
 
     @Test
-    void deprecated_ca_property_still_enables_tls() {
-        publish("alias/pool/max-size", "7");
-        try (ConfigurableApplicationContext context =
-                runWithCaProperty("latchkey.tls.authority", "--spring.config.import=latchkey:alias")) {
-            assertThat(context.getBean(Pool.class).getMaxSize()).isEqualTo(7);
-            assertThat(context.getBean(LatchkeyProperties.class).tls())
-                    .isEqualTo(new LatchkeyProperties.Tls(
-                            false, TLS.resolve("server.crt").toString()));
+    void unknown_property_stops_the_application_before_it_imports() {
+        for (String imports : List.of("", "latchkey:missing")) {
+            assertThatThrownBy(() -> run("--latchkey.tls.authority=ca.crt", "--spring.config.import=" + imports))
+                    .hasMessageContaining("unknown Latchkey properties [latchkey.tls.authority]");
         }
     }
 
-    @Test
-    void ca_property_and_its_alias_must_not_differ() {
-        run("--latchkey.tls.authority=" + TLS.resolve("server.crt")).close();
-        assertThatThrownBy(() -> run("--latchkey.tls.authority=other.crt"))
-                .rootCause()
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("latchkey.tls.ca", "latchkey.tls.authority", "other.crt");
+    @ParameterizedTest
+    @ValueSource(strings = {"token-file", "tls.ca"})
+    void unusable_file_stops_an_application_that_connects_lazily(String property, @TempDir Path directory)
+            throws Exception {
+        for (Path file : List.of(directory.resolve("missing"), Files.createFile(directory.resolve("empty")))) {
+            assertThatThrownBy(() -> SpringApplication.run(
+                            Application.class,
+                            "--latchkey.servers=" + server.tlsConnectString(),
+                            "--latchkey." + property + "=" + file))
+                    .hasMessageContaining(file.toString());
+        }
     }
 
     /** Uses reflection, because the type is in a different package in each Spring Boot version. */

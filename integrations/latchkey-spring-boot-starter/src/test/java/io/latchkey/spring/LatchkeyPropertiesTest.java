@@ -1,29 +1,31 @@
 package io.latchkey.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.spring.internal.connection.ClientOptionsMapper;
+import io.latchkey.spring.internal.connection.UnknownProperties;
 import io.latchkey.spring.internal.environment.EnabledProperty;
 import io.latchkey.spring.internal.locked.LockedValidator;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.yaml.snakeyaml.Yaml;
 
 class LatchkeyPropertiesTest {
@@ -41,7 +43,6 @@ class LatchkeyPropertiesTest {
         addHints("latchkey.", LatchkeyProperties.class, hints);
         hints.put(LocksAutoConfiguration.PREFIX, new Hint("java.lang.String", null));
         hints.put(ClientOptionsMapper.SCOPE, new Hint("java.lang.String", null));
-        hints.put(ClientOptionsMapper.TOKEN_FILE, new Hint("java.lang.String", null));
         hints.put("latchkey.locked.order", new Hint("java.lang.Integer", null));
         hints.put(EnabledProperty.NAME, new Hint("java.lang.Boolean", true));
         hints.put(LockedValidator.PROPERTY, new Hint("java.lang.String", "fail"));
@@ -55,6 +56,8 @@ class LatchkeyPropertiesTest {
             }
         }
         assertThat(actual).isEqualTo(hints);
+        assertThatCode(() -> actual.keySet().forEach(LatchkeyPropertiesTest::check))
+                .doesNotThrowAnyException();
     }
 
     private static List<?> metadata() throws IOException {
@@ -67,12 +70,7 @@ class LatchkeyPropertiesTest {
     }
 
     private static void addHints(String prefix, Class<?> type, Map<String, Hint> hints) {
-        Parameter[] parameters = Stream.of(type.getDeclaredConstructors())
-                .max(Comparator.comparing(Constructor::getParameterCount))
-                .orElseThrow()
-                .getParameters();
-        for (int i = 0; i < parameters.length; i++) {
-            Parameter parameter = parameters[i];
+        for (Parameter parameter : type.getDeclaredConstructors()[0].getParameters()) {
             String name = prefix + DataObjectPropertyName.toDashedForm(parameter.getName());
             if (parameter.getType().isRecord()) {
                 addHints(name + ".", parameter.getType(), hints);
@@ -91,19 +89,50 @@ class LatchkeyPropertiesTest {
         return new Hint(parameter.getParameterizedType().getTypeName(), none ? null : fallback.value()[0]);
     }
 
-    @Test
-    @SuppressWarnings("deprecation")
-    void deprecated_constructor_matches_the_bound_defaults() {
-        Duration second = Duration.ofSeconds(1);
-        LatchkeyProperties.Tls plain = new LatchkeyProperties.Tls(false, null);
-        assertThat(new LatchkeyProperties("a:1", null, null, null, plain, second, second, second, "me", List.of("b")))
-                .isEqualTo(bound(Map.of(
-                        "latchkey.servers", "a:1",
-                        "latchkey.session-timeout", "1s",
-                        "latchkey.connect-timeout", "1s",
-                        "latchkey.request-timeout", "1s",
-                        "latchkey.owner", "me",
-                        "latchkey.elections", "b")));
+    private static void check(String name) {
+        var source = new SystemEnvironmentPropertySource("systemEnvironment", Map.of(name, "secret"));
+        UnknownProperties.reject(new Binder(ConfigurationPropertySources.from(source)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "latchkey.tls.authority",
+                "latchkey.tls",
+                "latchkey.scop",
+                "latchkey.token.file",
+                "latchkey.servers[0]",
+                "LATCHKEY_TLS_AUTHORITY",
+                "LATCHKEY_CIPHER_FILE"
+            })
+    void unknown_property_is_rejected_without_its_value(String name) {
+        assertThatThrownBy(() -> check(name))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(name)
+                .hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "latchkey.tokenFile",
+                "latchkey.session_timeout",
+                "latchkey.labels.zone",
+                "latchkey.elections[0]",
+                "LATCHKEY_TLS_CA",
+                "LATCHKEY_CIPHER_KEY_FILE",
+                "LATCHKEY_CIPHER_KEYFILE",
+                "LATCHKEY_PORT",
+                "LATCHKEY_SERVICE_HOST",
+                "LATCHKEY_TLS_SERVICE_HOST",
+                "LATCHKEY_TLS_SERVICE_PORT",
+                "LATCHKEY_TLS_PORT_2281_TCP_ADDR",
+                "LATCHKEY_TLS",
+                "LATCHKEY_LOCK",
+                "LATCHKEY_API"
+            })
+    void relaxed_name_or_variable_of_another_program_is_accepted(String name) {
+        assertThatCode(() -> check(name)).doesNotThrowAnyException();
     }
 
     @Test

@@ -27,7 +27,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Resolves each class, field and method that the compiled starter and {@code @EmbeddedLatchkey} refer to, including those
- * in code that no test runs. The build repeats this with the oldest and the newest Spring Boot.
+ * in code that no test runs. The build runs this on Spring Boot 3 and 4, which also shows that both can
+ * parse these class files.
  */
 @Tag("e2e")
 class LinkageTest {
@@ -122,9 +123,6 @@ class LinkageTest {
 
     /** Reads the class file, because reflection fails if any member refers to an optional dependency. */
     private static Stream<String> members(Class<?> type) {
-        if (type.getClassLoader() == null) { // Spring's parser can be older than the JDK.
-            return Stream.of(type.getDeclaredMethods()).map(each -> each.getName() + Type.getMethodDescriptor(each));
-        }
         Stream.Builder<String> members = Stream.builder();
         ClassVisitor collector = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
             @Override

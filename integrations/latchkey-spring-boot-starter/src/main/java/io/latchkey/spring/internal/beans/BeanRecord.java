@@ -97,7 +97,7 @@ public final class BeanRecord implements BeanReader {
     }
 
     public synchronized PropertySnapshot snapshot() {
-        return snapshots.get(snapshots.size() - 1);
+        return snapshots.getLast();
     }
 
     @Override

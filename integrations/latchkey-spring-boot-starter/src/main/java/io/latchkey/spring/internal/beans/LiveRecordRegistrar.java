@@ -176,11 +176,7 @@ public final class LiveRecordRegistrar implements BeanFactoryPostProcessor {
                 () -> new LiveRecord<>(type, prefix, new RecordBinder(owner).bind(name, type), (ReadTracker)
                         owner.getBeanFactory().getSingleton(TRACKER)));
         definition.setLazyInit(false); // Invalid values fail the startup.
-        // Prefers the application's own beans for a ConfigValue<?>. Spring Boot 3.2 and 3.3 have no fallback beans.
-        Method setFallback = ReflectionUtils.findMethod(RootBeanDefinition.class, "setFallback", boolean.class);
-        if (setFallback != null) {
-            ReflectionUtils.invokeMethod(setFallback, definition, true);
-        }
+        definition.setFallback(true); // Prefers the application's own beans for a ConfigValue<?>.
         return definition;
     }
 }

@@ -54,7 +54,7 @@ final class PropertySlot {
         this.name = name;
         this.owner = owner;
         this.path = path;
-        this.property = path.get(path.size() - 1);
+        this.property = path.getLast();
         this.snapshot = snapshot;
         this.unbound = copy(current());
     }

@@ -15,9 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 /** Converts the {@code latchkey.*} properties to client options. */
 public final class ClientOptionsMapper {
     public static final String PREFIX = "latchkey";
-    /** Bound separately, because {@link LatchkeyProperties} is a released record. */
-    public static final String TOKEN_FILE = PREFIX + ".token-file";
-    /** Bound separately, like {@link #TOKEN_FILE}. */
+    /** Bound separately, because a post-processor needs it before {@link LatchkeyProperties} exists. */
     public static final String SCOPE = PREFIX + ".scope";
 
     /**
@@ -51,7 +49,7 @@ public final class ClientOptionsMapper {
                 .connectTimeout(properties.connectTimeout())
                 .requestTimeout(properties.requestTimeout());
         if (!embedded.isBound()) {
-            configureCluster(properties, binder, options);
+            configureCluster(properties, options);
         }
         if (properties.owner() != null) {
             options.owner(properties.owner());
@@ -67,7 +65,7 @@ public final class ClientOptionsMapper {
         return options;
     }
 
-    private static void configureCluster(LatchkeyProperties properties, Binder binder, ClientOptions.Builder options) {
+    private static void configureCluster(LatchkeyProperties properties, ClientOptions.Builder options) {
         if (properties.tls().ca() != null) {
             options.tls(Path.of(properties.tls().ca()));
         } else if (properties.tls().enabled()) {
@@ -76,7 +74,7 @@ public final class ClientOptionsMapper {
         if (properties.snapshotDir() != null) {
             options.snapshotDir(Path.of(properties.snapshotDir()));
         }
-        authenticate(properties, binder.bind(TOKEN_FILE, String.class).orElse(""), options);
+        authenticate(properties, options);
     }
 
     /** Returns whether the application uses the embedded server of a test. */
@@ -112,7 +110,8 @@ public final class ClientOptionsMapper {
         }
     }
 
-    private static void authenticate(LatchkeyProperties properties, String tokenFile, ClientOptions.Builder options) {
+    private static void authenticate(LatchkeyProperties properties, ClientOptions.Builder options) {
+        String tokenFile = properties.tokenFile();
         String token = properties.token();
         String user = properties.user();
         String password = properties.password();
@@ -122,12 +121,12 @@ public final class ClientOptionsMapper {
         if ((user == null) != (password == null)) {
             throw new IllegalArgumentException("latchkey.user and latchkey.password must be set together");
         }
-        if (!tokenFile.isBlank()) {
+        if (tokenFile != null && !tokenFile.isBlank()) {
             if (user == null && (token == null || token.isBlank())) {
                 options.tokenFile(Path.of(tokenFile.strip()));
                 return;
             }
-            LOG.warn("{} is ignored because latchkey.{} is set", TOKEN_FILE, user == null ? "token" : "user");
+            LOG.warn("latchkey.token-file is ignored because latchkey.{} is set", user == null ? "token" : "user");
         }
         if (token != null) {
             options.token(token);

@@ -116,7 +116,7 @@ public final class LazyClient<C> implements AutoCloseable {
             if (failure == null) {
                 then.accept(client);
             } else if (!closed) {
-                var unusedNext = over.thenRunAsync(() -> onceOpen(then));
+                var unusedNext = over.thenRunAsync(() -> onceOpen(then), Thread::startVirtualThread);
             }
         });
     }

@@ -64,8 +64,10 @@ public final class LockClientSource {
             CompletableFuture<Boolean> elapsed = new CompletableFuture<Boolean>()
                     .completeOnTimeout(
                             true, failsFast ? 0 : TimeUnit.MILLISECONDS.convert(wait), TimeUnit.MILLISECONDS);
+            // Asynchronous, because the caller may block, and the timer thread is shared by the whole JVM.
             var unusedFailure = pending.timedOut()
-                    .thenAcceptBoth(elapsed, (failure, unused) -> result.completeExceptionally(failure));
+                    .thenAcceptBothAsync(
+                            elapsed, (failure, _) -> result.completeExceptionally(failure), Thread::startVirtualThread);
             var unusedTimer = result.whenComplete((client, failure) -> elapsed.cancel(false));
         }
         return result;
@@ -90,12 +92,13 @@ public final class LockClientSource {
         try {
             return client.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof LockUnavailableException outage) {
-                throw new LockUnavailableException(String.valueOf(outage.getMessage()));
-            } else if (e.getCause() instanceof ServiceUnavailableException outage) {
-                throw new ServiceUnavailableException(String.valueOf(outage.getMessage()));
-            }
-            throw new IllegalStateException("cannot connect: " + e.getCause(), e);
+            throw switch (e.getCause()) {
+                case LockUnavailableException outage ->
+                    new LockUnavailableException(String.valueOf(outage.getMessage()));
+                case ServiceUnavailableException outage ->
+                    new ServiceUnavailableException(String.valueOf(outage.getMessage()));
+                case null, default -> new IllegalStateException("cannot connect: " + e.getCause(), e);
+            };
         }
     }
 

@@ -11,7 +11,6 @@ import org.springframework.boot.context.properties.bind.validation.BindValidatio
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.util.Assert;
-import org.springframework.util.PropertyPlaceholderHelper;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
@@ -48,20 +47,11 @@ public final class FailureMessages {
         boolean converting = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             converting |= cause instanceof ConversionException || cause instanceof TypeMismatchException;
-            if (!CodeOrigin.isSpring(cause.getClass())
-                    && !isAboutPlaceholder(cause)
-                    && !(converting && isFromBuiltInCode(cause))) {
+            if (!CodeOrigin.isSpring(cause.getClass()) && !(converting && isFromBuiltInCode(cause))) {
                 return cause;
             }
         }
         return constructorFailure(failure);
-    }
-
-    /** Before Spring Boot 3.4, such a failure is a plain {@link IllegalArgumentException}. */
-    private static boolean isAboutPlaceholder(Throwable failure) {
-        return Stream.of(failure.getStackTrace())
-                .limit(1)
-                .anyMatch(frame -> frame.getClassName().equals(PropertyPlaceholderHelper.class.getName()));
     }
 
     /** Returns whether Spring or the JDK threw the exception. An assertion belongs to its caller. */

@@ -153,7 +153,7 @@ public final class NamespaceReader {
             List<String> messageLines = message.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith(" ") && !line.startsWith("in "))
                     .toList();
-            return messageLines.isEmpty() ? message.strip() : messageLines.get(messageLines.size() - 1);
+            return messageLines.isEmpty() ? message.strip() : messageLines.getLast();
         }
     }
 }

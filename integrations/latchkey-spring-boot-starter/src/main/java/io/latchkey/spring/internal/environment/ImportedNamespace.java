@@ -263,11 +263,11 @@ public final class ImportedNamespace {
         Map<String, KeyContent> contents = new TreeMap<>(accepted);
         apply(changes, contents);
         List<String> profiles = List.of(environment.getActiveProfiles());
-        List<PropertyDocument> active = new ArrayList<>(reader.documents(contents).stream()
+        List<PropertyDocument> active = reader.documents(contents).stream()
                 .filter(document -> document.activation().matches(environment))
                 .sorted(Comparator.comparingInt(document -> precedence(document, profiles)))
-                .toList());
-        Collections.reverse(active);
+                .toList()
+                .reversed();
         MutablePropertySources all = environment.getPropertySources();
         sources.values().forEach(source -> source.stage(null));
         reinstall(environment);

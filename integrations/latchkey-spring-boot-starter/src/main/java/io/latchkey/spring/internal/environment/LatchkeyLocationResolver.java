@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.environment;
 
 import io.latchkey.spring.LatchkeyProperties;
 import io.latchkey.spring.internal.connection.ClientOptionsMapper;
+import io.latchkey.spring.internal.connection.UnknownProperties;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,7 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Confi
         if (!EnabledProperty.isEnabledDuringImport(binder, configNames, resources)) {
             return List.of(SkippedImportLoader.RESOURCE);
         }
+        UnknownProperties.reject(binder); // Before the credentials are sent.
         LatchkeyProperties properties = binder.bindOrCreate(ClientOptionsMapper.PREFIX, LatchkeyProperties.class);
         return List.of(new LatchkeyResource(
                 prefix,

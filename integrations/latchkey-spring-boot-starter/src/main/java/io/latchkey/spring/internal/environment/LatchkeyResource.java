@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataResource;
-import org.springframework.util.SystemPropertyUtils;
 
 /** A namespace, or part of one, on the servers configured in the application's properties. */
 public final class LatchkeyResource extends ConfigDataResource {
@@ -99,18 +98,9 @@ public final class LatchkeyResource extends ConfigDataResource {
      * in messages.
      */
     private record LiteralCipher(ConfigCipher cipher) implements ConfigCipher {
-        private static final boolean SPRING_HAS_ESCAPES =
-                SystemPropertyUtils.resolvePlaceholders("\\${latchkey:}").equals("${latchkey:}");
-
         @Override
         public String decrypt(String encrypted) {
-            String clear = cipher.decrypt(encrypted);
-            String literal = literal(clear);
-            if (!SPRING_HAS_ESCAPES && !literal.equals(clear)) {
-                throw new IllegalArgumentException("the decrypted value must not contain a placeholder, because Spring"
-                        + " Boot 3.2 and 3.3 cannot escape one; change the value, or upgrade to Spring Boot 3.4");
-            }
-            return literal;
+            return literal(cipher.decrypt(encrypted));
         }
 
         /** Escapes placeholders. Spring removes the backslash only if the following brace is closed. */

@@ -40,9 +40,10 @@ public final class CanaryHealthMonitor implements AutoCloseable {
 
     private final @Nullable ApplicationAvailability availability;
     private final Map<ConfigView, Watch> watches = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService thread =
-            new ScheduledThreadPoolExecutor(1, CanaryHealthMonitor::newThread, new ThreadPoolExecutor.DiscardPolicy());
-    private final ExecutorService indicatorThreads = Executors.newCachedThreadPool(CanaryHealthMonitor::newThread);
+    private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("latchkey-health").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ExecutorService indicatorThreads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("latchkey-health").factory());
     private final HealthProbe probe;
     private final LogRedaction redaction;
 
@@ -59,12 +60,6 @@ public final class CanaryHealthMonitor implements AutoCloseable {
         this.redaction = redaction;
         this.availability = availability;
         this.probe = new HealthProbe(sources, indicatorThreads, redaction);
-    }
-
-    private static Thread newThread(Runnable task) {
-        Thread created = new Thread(task, "latchkey-health");
-        created.setDaemon(true);
-        return created;
     }
 
     /**

@@ -12,7 +12,6 @@ import io.latchkey.spring.internal.environment.PropertySnapshot.Definition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -24,7 +23,6 @@ import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.boot.origin.TextResourceOrigin;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /** Finds keys whose values are not in use because another source, file, key or spelling takes precedence. */
@@ -148,21 +146,10 @@ final class OverrideDetector {
         String spelling() {
             if (property == null) {
                 return list + "[0]";
-            } else if (property.getOrigin() instanceof PropertySourceOrigin origin) {
-                return origin.getPropertyName();
             }
-            // Early releases of Spring Boot 3.2 and 3.3 omit the spelling if the source tracks origins itself.
-            ConfigurationPropertyName name = property.getName();
-            if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> names
-                    && !names.containsProperty(name.toString())) {
-                for (String each : names.getPropertyNames()) {
-                    if (Objects.equals(OriginLookup.getOrigin(names, each), property.getOrigin())
-                            && ConfigurationPropertyName.adapt(each, '.').equals(name)) {
-                        return each;
-                    }
-                }
-            }
-            return name.toString();
+            return property.getOrigin() instanceof PropertySourceOrigin origin
+                    ? origin.getPropertyName()
+                    : property.getName().toString();
         }
 
         /** Describes a source that is not a namespace. */

@@ -7,6 +7,7 @@ import io.latchkey.client.ServiceUnavailableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -35,11 +36,11 @@ class LazyClientTest {
     }
 
     @Test
-    void connection_is_retried_until_it_is_accepted() {
+    void connection_is_retried_outside_the_common_pool_until_it_is_accepted() {
         try (LazyClient<String> late = client(Duration.ofMillis(1), 3)) {
-            CompletableFuture<String> open = new CompletableFuture<>();
-            late.onceOpen(open::complete);
-            assertThat(open.join()).isEqualTo("client");
+            CompletableFuture<Boolean> inPool = new CompletableFuture<>();
+            late.onceOpen(_ -> inPool.complete(ForkJoinTask.inForkJoinPool()));
+            assertThat(inPool.join()).isFalse();
             assertThat(attempts).hasValue(4);
         }
     }

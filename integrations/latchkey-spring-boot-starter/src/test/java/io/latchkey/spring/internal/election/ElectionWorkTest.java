@@ -288,7 +288,7 @@ class ElectionWorkTest {
     private static TaskScheduler threadPerTask(String name) {
         SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
         scheduler.setThreadNamePrefix(name);
-        scheduler.setVirtualThreads(Runtime.version().feature() >= 21);
+        scheduler.setVirtualThreads(true);
         return scheduler;
     }
 

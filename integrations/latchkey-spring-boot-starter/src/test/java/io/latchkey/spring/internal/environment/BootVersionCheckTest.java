@@ -12,16 +12,16 @@ import org.springframework.boot.SpringApplication;
 
 class BootVersionCheckTest {
     @ParameterizedTest
-    @ValueSource(strings = {"2.7.18", "3.0.0-M1", "3.1.12"})
+    @ValueSource(strings = {"2.7.18", "3.0.0-M1", "3.4.13"})
     void older_version_is_rejected_with_the_required_one(String version) {
         assertThatThrownBy(() -> BootVersionCheck.check(version))
-                .hasMessageContaining("requires Spring Boot 3.2 or later")
+                .hasMessageContaining("requires Spring Boot 3.5 or later")
                 .hasMessageContaining(version);
     }
 
     @ParameterizedTest
     @NullSource
-    @ValueSource(strings = {"3.2.0", "3.10.1", "4.0.0-RC1", "12.1.0"})
+    @ValueSource(strings = {"3.5.0", "3.10.1", "4.0.0-RC1", "12.1.0"})
     void later_or_unknown_version_is_accepted(String version) {
         assertThatCode(() -> BootVersionCheck.check(version)).doesNotThrowAnyException();
     }

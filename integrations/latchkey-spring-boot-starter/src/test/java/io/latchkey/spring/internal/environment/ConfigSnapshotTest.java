@@ -1,7 +1,6 @@
 package io.latchkey.spring.internal.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.Application;
 import io.latchkey.client.AesCipher;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -104,12 +102,6 @@ class ConfigSnapshotTest {
         String secret = "a\\${x}${tiger42}q{${b{}";
         publish("odd/greeting", cipher.encrypt(secret));
         publish("odd/db.yaml", "db.password: '" + cipher.encrypt(secret) + "'\ndb.url: 'user:${db.password}'");
-        if (SpringBootVersion.getVersion().matches("3\\.[23]\\..*")) { // These versions have no escape character.
-            assertThatThrownBy(() -> run("--spring.config.import=latchkey:odd"))
-                    .hasMessageContaining("upgrade to Spring Boot 3.4")
-                    .hasMessageNotContaining("tiger42");
-            return;
-        }
         try (ConfigurableApplicationContext context = run("--spring.config.import=latchkey:odd")) {
             Application application = context.getBean(Application.class);
             assertThat(application.greeting()).isEqualTo(secret + " to all");

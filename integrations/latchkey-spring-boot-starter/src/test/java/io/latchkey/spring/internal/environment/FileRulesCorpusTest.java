@@ -84,7 +84,7 @@ class FileRulesCorpusTest {
                 } else if (line.startsWith("== ")) {
                     file = words.get(1);
                 } else if (!cases.isEmpty()) {
-                    cases.get(cases.size() - 1).files().merge(file, line.replace('\u2420', ' ') + "\n", String::concat);
+                    cases.getLast().files().merge(file, line.replace('\u2420', ' ') + "\n", String::concat);
                 }
             }
         }

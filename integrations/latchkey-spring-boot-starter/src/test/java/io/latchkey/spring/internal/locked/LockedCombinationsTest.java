@@ -354,7 +354,7 @@ class LockedCombinationsTest {
 
     private static TaskScheduler threadPerTask() {
         SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
-        scheduler.setVirtualThreads(Runtime.version().feature() >= 21);
+        scheduler.setVirtualThreads(true);
         return scheduler;
     }
 }

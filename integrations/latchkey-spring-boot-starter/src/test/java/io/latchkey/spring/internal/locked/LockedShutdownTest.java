@@ -43,7 +43,7 @@ class LockedShutdownTest {
 
     private ConfigurableApplicationContext context(String timeout) {
         SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
-        scheduler.setVirtualThreads(Runtime.version().feature() >= 21);
+        scheduler.setVirtualThreads(true);
         return locks.context(Map.of("spring.lifecycle.timeout-per-shutdown-phase", timeout), context -> {
             context.register(Jobs.class);
             context.registerBean(SimpleAsyncTaskScheduler.class, () -> scheduler);
