@@ -17,8 +17,9 @@
   <properties>
     <!-- Empty, to verify that users of this module need no JVM options. -->
     <test.jvm.args/>
-    <nacos-1.version>1.4.7</nacos-1.version>
-    <nacos-2.version>2.5.1</nacos-2.version>
+    <!-- The last clients of the older Nacos protocols, which the server also supports. -->
+    <nacos-1.version>1.4.8</nacos-1.version>
+    <nacos-2.version>2.5.2</nacos-2.version>
     <!-- The default tier of bin/test builds this module without the profile e2e-tests. -->
     <maven.test.skip>true</maven.test.skip>
     <shaded>io.latchkey.test.shaded</shaded>
@@ -34,6 +35,12 @@
         <version>${micrometer.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -56,6 +63,19 @@
           <groupId>info.picocli</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- Vert.x tries to load the native library of every transport that it finds, and the JVM warns of that. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-io_uring</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-classes-io_uring</artifactId>
+        </exclusion>
         <!-- Users choose their own logging backend. -->
         <exclusion>
           <groupId>ch.qos.logback</groupId>
@@ -75,6 +95,19 @@
         <exclusion>
           <groupId>info.picocli</groupId>
           <artifactId>*</artifactId>
+        </exclusion>
+        <!-- Vert.x tries to load the native library of every transport that it finds, and the JVM warns of that. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-io_uring</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-classes-io_uring</artifactId>
         </exclusion>
         <!-- Users choose their own logging backend. -->
         <exclusion>
@@ -108,16 +141,17 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- This and the next dependency are optional: users of @EmbeddedLatchkey provide their own versions. -->
+      <!-- This and the next dependency are optional: users of @EmbeddedLatchkey provide their own versions.
+           The starter's LinkageTest checks the compiled classes against Spring Boot 3. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
-      <version>3.5.16</version>
+      <version>4.2.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
-      <version>6.2.19</version>
+      <version>7.1.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -128,6 +162,30 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- No Spring Boot 4.2 application starts with Apollo's client on its class path. -->
+            <id>default-test</id>
+            <configuration>
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>**/StockApolloTest.java</exclude>
+              </excludes>
+              <classpathDependencyExcludes>
+                <exclude>com.ctrip.framework.apollo:*</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>apollo</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/StockApolloTest.java</include>
+              </includes>
+            </configuration>
+          </execution>
           <execution>
             <!-- Runs the same tests with older clients, which cannot share a class path. -->
             <id>nacos-1</id>
@@ -184,12 +242,32 @@
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
       <plugin>
+        <!--
+          The jar of an earlier build may be shaded, and so contain an outdated server. Overwriting it would also change
+          the installed jar, which Maven creates as a hard link.
+        -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- An earlier build may have replaced the jar with a shaded one, which contains an outdated server. -->
-          <forceCreation>true</forceCreation>
-        </configuration>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>delete-jar</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>${project.build.finalName}.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!--
@@ -215,9 +293,8 @@
                   <exclude>io.latchkey:protocol</exclude>
                   <exclude>org.jspecify:*</exclude>
                   <exclude>org.slf4j:*</exclude>
-                  <!-- Unused at run time. The embedded server uses the JDK's sockets and TLS engine. -->
+                  <!-- Unused at run time. -->
                   <exclude>com.google.errorprone:*</exclude>
-                  <exclude>io.netty:*:*:linux-*</exclude>
                   <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
                   <exclude>org.hdrhistogram:*</exclude>
                   <exclude>org.jetbrains:annotations</exclude>
@@ -424,38 +501,52 @@
         <dependency>
           <groupId>org.springframework.cloud</groupId>
           <artifactId>spring-cloud-starter-zookeeper-config</artifactId>
-          <version>4.3.0</version>
+          <version>5.0.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>com.alibaba.nacos</groupId>
           <artifactId>nacos-client</artifactId>
-          <version>3.0.3</version>
+          <!-- Later versions depend on a nacos-logback-adapter-12 that is not published. -->
+          <version>3.1.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>com.ctrip.framework.apollo</groupId>
           <artifactId>apollo-client</artifactId>
-          <version>2.4.0</version>
+          <version>2.5.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.springframework.cloud</groupId>
           <artifactId>spring-cloud-config-client</artifactId>
-          <version>4.3.0</version>
+          <version>5.1.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter</artifactId>
-          <version>3.5.16</version>
+          <version>4.2.1</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- ZooKeeper's TLS client requires it. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-classes-epoll</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The ZooKeeper config starter has no 5.1 release, and requests a version that rejects Spring Boot 4.2. -->
+          <groupId>org.springframework.cloud</groupId>
+          <artifactId>spring-cloud-commons</artifactId>
+          <version>5.1.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- Spring Cloud requires it but does not declare it. -->
           <groupId>org.springframework</groupId>
           <artifactId>spring-web</artifactId>
-          <version>6.2.19</version>
+          <version>7.1.1</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

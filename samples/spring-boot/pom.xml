@@ -16,11 +16,21 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.1.2</spring-boot-4.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -31,17 +41,17 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-validation</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -68,48 +78,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>spring-boot-4</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/OrdersApplicationTest.java</include>
-              </includes>
-              <reportNameSuffix>spring-boot-4</reportNameSuffix>
-              <classpathDependencyExcludes>
-                <exclude>org.springframework.boot:*</exclude>
-                <exclude>org.springframework:*</exclude>
-                <exclude>io.micrometer:*</exclude>
-                <exclude>org.apache.logging.log4j:*</exclude>
-                <exclude>org.yaml:snakeyaml</exclude>
-                <exclude>org.hibernate.validator:*</exclude>
-                <exclude>jakarta.validation:*</exclude>
-                <exclude>org.jboss.logging:*</exclude>
-                <exclude>com.fasterxml:classmate</exclude>
-                <exclude>org.apache.tomcat.embed:*</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-starter-actuator</artifactId>
-                  <version>${spring-boot-4.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-starter-validation</artifactId>
-                  <version>${spring-boot-4.version}</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -18,8 +18,19 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -31,7 +42,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

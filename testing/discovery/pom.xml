@@ -18,17 +18,28 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Dubbo binds to loopback only through a host name. The hosts file defines one, and disables all other name lookups. -->
     <test.jvm.args>-Xmx1g -Duser.home=${project.build.directory} -Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts</test.jvm.args>
-    <!-- 3.3.7 does not start without the MCP SDK, which it does not pull in. -->
+    <!-- 3.3.7 and 3.3.8 do not start without the MCP SDK, which they do not pull in. -->
     <dubbo.version>3.3.6</dubbo.version>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-cloud-zookeeper.version>4.3.0</spring-cloud-zookeeper.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud-zookeeper.version>5.1.1</spring-cloud-zookeeper.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -3,7 +3,7 @@ import org.apache.curator.framework.recipes.locks.*;
 import org.apache.curator.retry.*;
 import org.apache.curator.x.discovery.*;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.springframework.boot.BootstrapRegistry.InstanceSupplier;
+import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 

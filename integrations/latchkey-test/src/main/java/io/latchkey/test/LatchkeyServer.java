@@ -241,24 +241,6 @@ public final class LatchkeyServer implements AutoCloseable {
         return member(client).link();
     }
 
-    /** @deprecated use {@link #link(String)} */
-    @Deprecated
-    public Line line(String name) {
-        return link(name).line;
-    }
-
-    /** @deprecated use {@link #link(LockClient)} */
-    @Deprecated
-    public Line line(LockClient client) {
-        return link(client).line;
-    }
-
-    /** @deprecated use {@link #link(ConfigClient)} */
-    @Deprecated
-    public Line line(ConfigClient client) {
-        return link(client).line;
-    }
-
     private TestClients.Member member(Object client) {
         TestClients.Member member = clients.find(client);
         if (member == null) {

@@ -35,10 +35,6 @@ public final class NetworkLink {
     private final Set<LinkConnection> connections = new LinkedHashSet<>();
     private final FreezeTimer freezeTimer;
 
-    /** The same object for every call of {@code LatchkeyServer.line}. */
-    @Deprecated
-    final Line line = new Line(this);
-
     private boolean refusing;
     private volatile long session;
 

@@ -89,12 +89,11 @@ class LatchkeyExtensionTest {
     }
 
     private static void assertClosed(Object seen) {
-        if (seen instanceof LockClient client) {
-            assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
-        } else if (seen instanceof ConfigClient client) {
-            assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
-        } else if (seen instanceof LatchkeyServer server) {
-            assertThat(server.running()).isFalse();
+        switch (seen) {
+            case LockClient client -> assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
+            case ConfigClient client -> assertThat(client.state()).isEqualTo(ConnectionState.CLOSED);
+            case LatchkeyServer server -> assertThat(server.running()).isFalse();
+            default -> {}
         }
     }
 

@@ -198,20 +198,6 @@ class LocksUnderFaultsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void deprecated_line_controls_the_same_link(LatchkeyServer server) {
-        try (LockClient alice = server.lockClient("alice")) {
-            assertThat(server.line(alice)).isSameAs(server.line(alice));
-            assertThat(server.line(alice).connectString())
-                    .isEqualTo(server.link(alice).connectString());
-
-            server.line(alice).partition();
-
-            Waiting.until("the client is disconnected", () -> alice.state() != ConnectionState.CONNECTED);
-        }
-    }
-
-    @Test
     void invalid_fault_injection_targets_are_rejected_with_advice(LatchkeyServer server) {
         try (LockClient external = LockClient.connect(server.connectString())) {
             assertThatThrownBy(() -> server.partition(external))

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The test server needs neither JVM flags that open JDK modules nor the journal library. */
+/** The test server needs neither JVM flags nor the journal library, and causes no JVM warning. */
 @Tag("e2e")
 class NoJvmFlagsTest {
     private static final String FLAGS = "--add-(opens|exports|modules|reads)=?.*|--patch-module.*|--illegal-access.*";
@@ -56,6 +56,7 @@ class NoJvmFlagsTest {
     private static String run(Process process) throws IOException, InterruptedException {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).as("JVM warnings").doesNotContain("WARNING:");
         System.out.println(output);
         return output.replace(BLOCKED_THREAD_WARNING, "");
     }
@@ -73,8 +74,9 @@ class NoJvmFlagsTest {
         return String.join(
                 File.pathSeparator,
                 all.stream()
-                        .filter(entry -> !entry.matches(
-                                ".*(junit|logback|curator|zookeeper|archunit|assertj|snakeyaml-\\d|spring).*\\.jar"))
+                        .filter(
+                                entry -> !entry.matches(
+                                        ".*(junit|logback|curator|zookeeper|epoll|archunit|assertj|snakeyaml-\\d|spring).*\\.jar"))
                         .toList());
     }
 }

@@ -89,6 +89,6 @@ record FleetInstance(String kind, String name, Process process, Path log) {
         List<String> modes = modes().stream()
                 .filter(mode -> !(kind.equals("sync") && mode.equals("reject-sync")))
                 .toList();
-        return modes.isEmpty() ? "" : modes.get(modes.size() - 1);
+        return modes.isEmpty() ? "" : modes.getLast();
     }
 }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.x.discovery.ServiceInstance;
 import org.apache.curator.x.discovery.ServiceType;
@@ -122,12 +124,8 @@ final class Fleet implements AutoCloseable {
     /** Closes concurrently, because each client pauses for 100 ms when it closes. */
     @Override
     public void close() throws InterruptedException {
-        List<Thread> threads = sessions.stream()
-                .map(session -> new Thread(() -> close(session)))
-                .toList();
-        threads.forEach(Thread::start);
-        for (Thread thread : threads) {
-            thread.join();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            sessions.forEach(session -> threads.execute(() -> close(session)));
         }
     }
 

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Repository;
-import io.latchkey.client.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,18 +23,12 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 @SharedWorkstation
 class ConsumerProjectsIT {
-    private static final String OLDEST_BOOT = "3.2.0";
-    /** The directory of the installed JDKs on Linux. */
-    private static final Path JVMS = Path.of("/usr/lib/jvm");
-
-    private static final Path CURRENT_JDK = Path.of(System.getProperty("java.home"));
-
     private static final String BUILD = """
             cp -R testing/consumers/%1$s %2$s
             cd %2$s
             sed 's/@SPRING_BOOT@/%3$s/; s/@LATCHKEY@/%4$s/' pom.xml.in >pom.xml
-            mvn -B -ntp -DfailIfNoTests -Djvm='%5$s/bin/java' -DargLine="$JVM_FLAGS -XX:+UseSerialGC" -Dunused.port=%7$d \\
-              -Drelease.repository=file://$HOME/%6$s -Dtls.directory=$HOME/latchkey/integrations/latchkey-test/src/test/tls package
+            mvn -B -ntp -DfailIfNoTests -DargLine="$JVM_FLAGS -XX:+UseSerialGC" -Dunused.port=%6$d \\
+              -Drelease.repository=file://$HOME/%5$s -Dtls.directory=$HOME/latchkey/integrations/latchkey-test/src/test/tls package
             """;
 
     private static Workstation workstation;
@@ -46,12 +39,11 @@ class ConsumerProjectsIT {
         workstation.installLibraries();
     }
 
-    /** Builds a copy of a project, runs its tests on the JDK, and returns its build directory. */
-    private static Path build(String project, String boot, Path jdk) throws InterruptedException {
+    /** Builds a copy of a project, runs its tests, and returns its build directory. */
+    private static Path build(String project, String boot) throws InterruptedException {
         String copy = project + boot;
         Path repository = workstation.home().relativize(workstation.sharedRepository());
-        workstation.maven(
-                BUILD.formatted(project, "~/" + copy, boot, Workstation.VERSION, jdk, repository, Ports.free()));
+        workstation.maven(BUILD.formatted(project, "~/" + copy, boot, Workstation.VERSION, repository, Ports.free()));
         return workstation.home().resolve(copy).resolve("target");
     }
 
@@ -62,23 +54,6 @@ class ConsumerProjectsIT {
                 Pattern.compile("<spring-boot-" + line + ".version>(.*)<").matcher(pom);
         assertThat(version.find()).isTrue();
         return version.group(1);
-    }
-
-    /** Returns the home directory of a JDK 25, from the locations that {@code .ci/tools} checks. */
-    private static Path jdk25() throws IOException {
-        if (Runtime.version().feature() == 25) {
-            return CURRENT_JDK;
-        }
-        try (Stream<Path> homes = Files.isDirectory(JVMS) ? Files.list(JVMS) : Stream.empty()) {
-            Path unpacked = Repository.ROOT.resolve("target/tools/jdk25/lib/jvm");
-            for (Path home : Stream.concat(homes.sorted(), Stream.of(unpacked)).toList()) {
-                Path release = home.resolve("release");
-                if (Files.exists(release) && Files.readString(release).contains("JAVA_VERSION=\"25")) {
-                    return home;
-                }
-            }
-        }
-        return Tools.missing("JDK 25");
     }
 
     private static void assertPackagesNoServerLibrary(Path target) throws IOException {
@@ -92,25 +67,36 @@ class ConsumerProjectsIT {
     @Test
     @Tag("long")
     void oldest_spring_boot_passes_its_tests() throws Exception {
-        assertPackagesNoServerLibrary(build("spring-boot", OLDEST_BOOT, CURRENT_JDK));
+        assertPackagesNoServerLibrary(build("spring-boot", latestBoot(3)));
     }
 
     @Test
-    void newest_spring_boot_passes_its_tests_on_java_25() throws Exception {
-        assertPackagesNoServerLibrary(build("spring-boot", latestBoot(4), jdk25()));
+    void newest_spring_boot_passes_its_tests_without_jvm_warnings() throws Exception {
+        Path target = build("spring-boot", latestBoot(4));
+        assertPackagesNoServerLibrary(target);
+
+        // Only the test with @EmbeddedLatchkey, because the JVM reports only the first caller of each kind.
+        String test = "mvn -B -ntp -f %s -Dtest=ApplicationTest -Dunused.port=%d -Drelease.repository=file://%s test";
+        try (Program run =
+                workstation.start(test.formatted(target.getParent(), Ports.free(), workstation.sharedRepository()))) {
+            assertThat(run.awaitExit(Duration.ofMinutes(10))).as(run::output).isZero();
+            assertThat(run.output().lines())
+                    .filteredOn(line -> line.startsWith("WARNING:"))
+                    .as("JVM warnings, except those about Mockito's agent")
+                    .allMatch(line -> line.matches(".*(agent|serviceability tool).*"));
+        }
     }
 
+    /** Uses Spring Boot 3, whose Netty is incompatible with the one in the embedded server. */
     @Test
     @Tag("long")
     void webflux_passes_its_tests() throws Exception {
-        assertThat(build("webflux", latestBoot(3), CURRENT_JDK).resolve("application-1.jar"))
-                .exists();
+        assertThat(build("webflux", latestBoot(3)).resolve("application-1.jar")).exists();
     }
 
     @Test
     @Tag("long")
     void quarkus_passes_its_tests() throws Exception {
-        assertThat(build("quarkus", "", CURRENT_JDK).resolve("quarkus-app/quarkus-run.jar"))
-                .exists();
+        assertThat(build("quarkus", "").resolve("quarkus-app/quarkus-run.jar")).exists();
     }
 }

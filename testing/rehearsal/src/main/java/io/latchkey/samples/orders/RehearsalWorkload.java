@@ -7,14 +7,15 @@ import io.latchkey.spring.CurrentLock;
 import io.latchkey.spring.Elected;
 import io.latchkey.spring.Locked;
 import io.latchkey.testing.rehearsal.application.Workload;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.ApplicationRunner;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
+import org.springframework.util.ReflectionUtils;
 
 /** Adds the {@link Workload} to the unmodified Spring Boot sample, whose component scan covers this package. */
 @Component
@@ -30,12 +31,11 @@ class RehearsalWorkload {
             RehearsalWorkload proxy,
             ConfigClient config,
             ConfigValue<PoolProperties> pool,
-            HealthIndicator latchkeyHealthIndicator) {
+            @Qualifier("latchkeyHealthIndicator") Object indicator) {
         return arguments -> {
             String dedicatedLock = arguments.getNonOptionArgs().getFirst();
             Workload.publish(config, dedicatedLock);
-            Workload.repeat(
-                    "orders", () -> Workload.read(() -> describe(pool.get()), state(latchkeyHealthIndicator.health())));
+            Workload.repeat("orders", () -> Workload.read(() -> describe(pool.get()), state(indicator)));
             for (String name : List.of(Workload.SHARED_LOCK, dedicatedLock)) {
                 Workload.repeat(name, () -> proxy.work(name));
             }
@@ -58,10 +58,14 @@ class RehearsalWorkload {
         return pool.maxSize() + "/" + pool.timeout().toSeconds() + "s";
     }
 
-    private static String state(Health health) {
-        if (health.getDetails().containsKey("stale")) {
+    /** Uses reflection, because the builds under test can have different major versions of Spring Boot. */
+    private static String state(Object indicator) {
+        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(indicator.getClass(), "health"));
+        ReflectionUtils.makeAccessible(method);
+        String health = String.valueOf(ReflectionUtils.invokeMethod(method, indicator));
+        if (health.contains("stale=")) {
             return "STALE " + health;
         }
-        return health.getStatus().equals(Status.UP) ? "LIVE" : health.toString();
+        return health.startsWith("UP ") ? "LIVE" : health;
     }
 }
