@@ -16,13 +16,12 @@ import java.util.stream.StreamSupport;
  * What the server predicts about a bulk operation before its first write.
  *
  * @param irreversible what an undo would not restore
- * @param warnings obstacles to the undo that an operator can remove
  */
-record PreflightReport(int releases, int changed, long memoryBytes, List<String> irreversible, List<String> warnings) {
+record PreflightReport(int releases, int changed, long memoryBytes, List<String> irreversible) {
     /** The server simulates every change before it responds, which takes seconds for a large namespace. */
     private static final Duration SIMULATION_TIME = Duration.ofSeconds(45);
 
-    static final PreflightReport NONE = new PreflightReport(0, 0, 0, List.of(), List.of());
+    static final PreflightReport NONE = new PreflightReport(0, 0, 0, List.of());
     static final String FLAG = "--allow-irreversible";
     static final String FLAG_HELP = "Proceed even if the operation cannot be undone completely.";
 
@@ -37,8 +36,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
                 report.path("releases").asInt(),
                 report.path("changed").asInt(),
                 report.path("memoryBytes").asLong(),
-                prefixed(namespace, report.path("irreversible")),
-                prefixed(namespace, report.path("warnings")));
+                prefixed(namespace, report.path("irreversible")));
     }
 
     private static List<String> prefixed(KeyName namespace, JsonNode messages) {
@@ -48,7 +46,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
     }
 
     static PreflightReport irreversibleBecause(String reason) {
-        return new PreflightReport(0, 0, 0, List.of(reason), List.of());
+        return new PreflightReport(0, 0, 0, List.of(reason));
     }
 
     PreflightReport plus(PreflightReport other) {
@@ -57,8 +55,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
                 changed + other.changed,
                 memoryBytes + other.memoryBytes,
                 Stream.concat(irreversible.stream(), other.irreversible.stream())
-                        .toList(),
-                Stream.concat(warnings.stream(), other.warnings.stream()).toList());
+                        .toList());
     }
 
     boolean isReversible() {
@@ -71,7 +68,6 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
 
     /** Reports the findings, and rejects an irreversible operation unless it is a dry run or explicitly allowed. */
     void enforce(boolean dryRun, boolean allowIrreversible, Consumer<String> output) {
-        warnings.forEach(warning -> output.accept("WARNING: " + warning));
         if (isReversible()) {
             return;
         } else if (!dryRun && !allowIrreversible) {
