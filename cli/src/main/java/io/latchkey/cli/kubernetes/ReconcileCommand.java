@@ -73,7 +73,8 @@ public final class ReconcileCommand extends AdminCommand {
         } else if (leaving == null) {
             runUntilDone(set);
             report(UP_TO_DATE);
-        } else if (new Planner(set.read().replicas()).isSurplus(leaving)) { // Not retried, so that it cannot delay a restart.
+        } else if (new Planner(set.read().replicas())
+                .isSurplus(leaving)) { // Not retried, so that it cannot delay a restart.
             runUntilDone(set);
         }
         return CommandResult.NONE;

@@ -129,7 +129,11 @@ final class ProtocolRequests {
                         .int64(-1)
                         .int64(s.name().hashCode())
                         .text("app")
-                        .text(s.text(1_500)).ints(0).flag(false).ints(0).text("");
+                        .text(s.text(1_500))
+                        .ints(0)
+                        .flag(false)
+                        .ints(0)
+                        .text("");
             case TAKEN ->
                 ints(0).int64(1).ints(1).text(Sample.LARGE_KEY).ints(1).text(s.value());
             case UNFOLLOW -> ints(s.number());
