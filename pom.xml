@@ -730,7 +730,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated(-sources)?/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.latchkey -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:UnnamedVariable:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ExposedPrivateType:OFF -Xep:NotJavadoc:OFF -Xep:IfChainToSwitch:OFF</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated(-sources)?/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.latchkey -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:UnnamedVariable:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ExposedPrivateType:OFF -Xep:NotJavadoc:OFF</arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>

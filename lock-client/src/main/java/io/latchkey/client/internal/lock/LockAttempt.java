@@ -434,12 +434,11 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
 
         @Override
         public void onStatus(EntryStatus entry) {
-            if (entry.state() == EntryStatus.EntryState.GRANTED) {
-                attempt.grant(true);
-            } else if (entry.state() == EntryStatus.EntryState.GONE) {
-                attempt.failRemoved();
-            } else if (entry.state() == EntryStatus.EntryState.BESIDE_KAZOO) {
-                attempt.queues.kazooWarnings.warnOnce(entry.path());
+            switch (entry.state()) {
+                case GRANTED -> attempt.grant(true);
+                case GONE -> attempt.failRemoved();
+                case BESIDE_KAZOO -> attempt.queues.kazooWarnings.warnOnce(entry.path());
+                default -> {}
             }
         }
 

@@ -22,18 +22,17 @@ final class CopyProblems {
         }
 
         private String advice() {
-            if (code == ResultCode.NO_NODE) {
-                return ": the chroot path of the connect string does not exist; create it first";
-            } else if (code == ResultCode.CONNECTION_LOST) {
-                return ": the znode may exceed the request size limit; raise client.frameBytesMax on all servers";
-            } else if (code == ResultCode.BAD_ARGUMENTS) {
-                return ": the znode exceeds a limit, which the leader's log names";
-            }
-            return code != ResultCode.NO_AUTH
-                    ? ""
-                    : where.isAuthenticated()
+            return switch (code) {
+                case NO_NODE -> ": the chroot path of the connect string does not exist; create it first";
+                case CONNECTION_LOST ->
+                    ": the znode may exceed the request size limit; raise client.frameBytesMax on all servers";
+                case BAD_ARGUMENTS -> ": the znode exceeds a limit, which the leader's log names";
+                case NO_AUTH ->
+                    where.isAuthenticated()
                             ? ": the authenticated user is not the superuser; see --super-file"
                             : ": denied by the ACL; authenticate as the superuser with --super-file";
+                default -> "";
+            };
         }
     }
 
