@@ -25,12 +25,13 @@ record Build(Path sources, Path archive, Distribution servers) {
                 "tar -xzf \"$1\"/distribution/target/latchkey-*.tar.gz --no-same-owner --strip-components=1 -C \"$2\"",
                 sources,
                 archive);
-        // The first command and the first server each create a class data archive, which takes seconds on one core.
-        // The training run of the earlier release hangs if the common pool has only one worker.
+        // Commands and servers each need an AOT cache, which takes seconds on one core.
+        // The training run of the earlier release hangs if the common pool has only one worker. That release
+        // rejects the option, but only after it has created the cache.
         sh("""
-                LATCHKEY_COMMAND_JAVA_OPTS=-XX:ActiveProcessorCount=4 "$2/bin/latchkey" --help &
-                "$2/bin/latchkey" server --help
-                wait $!
+                LATCHKEY_COMMAND_JAVA_OPTS=-XX:ActiveProcessorCount=4 "$2/bin/latchkey" --create-cache &
+                "$2/bin/latchkey" server --create-cache
+                wait
                 """, sources, archive);
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
     }
