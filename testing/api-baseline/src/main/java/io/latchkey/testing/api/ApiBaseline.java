@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks backward compatibility: released elements may be added to but never removed. Each kind of element has a
- * baseline file with one line for everything that any release has offered.
+ * Detects the accidental removal of a public element. Each kind of element has a baseline file with one line for each
+ * element.
  */
 public final class ApiBaseline {
     /** In a baseline line, separates an element from something that its users must supply. */
@@ -42,8 +42,10 @@ public final class ApiBaseline {
         SortedSet<String> needed = new TreeSet<>(now);
         needed.removeIf(line -> !line.contains(NEEDS) || released.contains(line) || !released.contains(user(line)));
         if (!gone.isEmpty() || !needed.isEmpty()) {
-            throw new AssertionError(report("Released API was removed. Restore it and mark it as deprecated:", gone)
-                    + report("Released API has new requirements. Make them optional:", needed));
+            throw new AssertionError(report("Released API was removed:", gone)
+                    + report("Released API has new requirements:", needed)
+                    + "If this is intended, replace the baseline with target/released/" + kind
+                    + ".txt, and add any upgrade step to the changelog.");
         }
     }
 

@@ -21,12 +21,13 @@ public class ApiBaselineTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("""
 
-                        Released API was removed. Restore it and mark it as deprecated:
+                        Released API was removed:
                           cup handle
 
-                        Released API has new requirements. Make them optional:
+                        Released API has new requirements:
                           cup needs sugar
-                        """);
+                        If this is intended, replace the baseline with target/released/cups.txt, and add any upgrade \
+                        step to the changelog.""");
     }
 
     /** A fixture with one member of each kind. */
