@@ -309,6 +309,12 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
+        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
+      </dependency>
+      <dependency>
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
@@ -422,6 +428,8 @@
           <configuration>
             <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <!-- Failsafe does not read this property itself. -->
+            <skipTests>${skipTests}</skipTests>
             <!-- Start with the browser tests, which take longest. -->
             <runOrder>reversealphabetical</runOrder>
             <excludedGroups>${test.groups.excluded}</excludedGroups>

@@ -8,7 +8,7 @@ updates:
       maven:
         update-types: [minor, patch]
     ignore:
-      # The supported Spring Boot lines determine these versions.
+      # The libraries compile against the oldest supported Spring Boot, which determines these versions.
       - dependency-name: "org.springframework*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "io.micrometer:*"
@@ -19,13 +19,9 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.yaml:snakeyaml"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      # The documentation lists these client versions as tested.
+      # Tests keep one client for each generation of the protocol.
       - dependency-name: "com.alibaba.nacos:*"
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      - dependency-name: "com.ctrip.framework.apollo:*"
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      - dependency-name: "org.apache.zookeeper:*"
-        update-types: ["version-update:semver-major", "version-update:semver-minor"]
+        update-types: ["version-update:semver-major"]
 
   - package-ecosystem: npm
     directories:

@@ -36,12 +36,6 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <dependency>
-        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
-        <groupId>org.apache.logging.log4j</groupId>
-        <artifactId>log4j-api</artifactId>
-        <version>2.26.1</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -508,7 +502,7 @@
           <groupId>com.alibaba.nacos</groupId>
           <artifactId>nacos-client</artifactId>
           <!-- Later versions depend on a nacos-logback-adapter-12 that is not published. -->
-          <version>3.1.1</version>
+          <version>3.2.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>

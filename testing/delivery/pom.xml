@@ -21,17 +21,6 @@
     <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
-        <groupId>org.apache.logging.log4j</groupId>
-        <artifactId>log4j-api</artifactId>
-        <version>2.26.1</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>io.latchkey</groupId>

@@ -24,17 +24,6 @@
     <spring-cloud-zookeeper.version>5.1.1</spring-cloud-zookeeper.version>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- The version in Spring Boot, which fails with the older one from Vert.x's BOM. -->
-        <groupId>org.apache.logging.log4j</groupId>
-        <artifactId>log4j-api</artifactId>
-        <version>2.26.1</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
