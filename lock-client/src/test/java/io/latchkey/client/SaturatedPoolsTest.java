@@ -81,7 +81,7 @@ class SaturatedPoolsTest extends ClientTestBase {
     }
 
     @Test
-    void lost_leases_are_reported_without_a_carrier_thread() throws Exception {
+    void lost_leases_are_reported_without_a_carrier_thread_while_callbacks_block() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);
         CountDownLatch reports = new CountDownLatch(2 * MANY);
@@ -89,6 +89,9 @@ class SaturatedPoolsTest extends ClientTestBase {
             LockLease lease = client.lock("door-" + i).acquire();
             lease.onLost(_ -> reports.countDown(), Runnable::run);
             var unused = lease.lost().thenRun(reports::countDown);
+        }
+        for (int i = 0; i < MANY; i++) {
+            client.core.callbacks().execute(() -> awaitUninterruptibly(reports));
         }
 
         try (var _ = SaturatedPools.carriers()) {

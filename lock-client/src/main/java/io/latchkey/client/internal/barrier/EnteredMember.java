@@ -93,7 +93,7 @@ final class EnteredMember implements Attendance {
 
     @Override
     public CompletionStage<LossReason> lost() {
-        return core.callbacks().publish(lost);
+        return core.callbacks().publishLoss(lost);
     }
 
     @Override

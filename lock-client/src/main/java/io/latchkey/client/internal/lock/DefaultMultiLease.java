@@ -121,7 +121,7 @@ final class DefaultMultiLease implements MultiLease {
 
     @Override
     public CompletionStage<LossReason> lost() {
-        return queues.core.callbacks().publish(lost);
+        return queues.core.callbacks().publishLoss(lost);
     }
 
     @Override

@@ -96,7 +96,7 @@ final class SingleLease implements LockLease {
 
     @Override
     public CompletionStage<LossReason> lost() {
-        return hold.queues.core.callbacks().publish(hold.lost);
+        return hold.queues.core.callbacks().publishLoss(hold.lost);
     }
 
     @Override

@@ -317,21 +317,24 @@ public final class SharedClientState {
     /**
      * Passes results from the event loop to the application, so that user code never runs on the loop.
      *
-     * <p>Uses dedicated {@link Network#callbackThreads threads}: {@code latchkey-callback-N}, unless the application
-     * supplied an executor, and {@code latchkey-handover-N}, which submit notifications to the listeners' own
-     * executors. They are separate so that busy callbacks cannot delay the notification of a lost lease.
+     * <p>Uses dedicated {@link Network#callbackThreads threads}: {@code latchkey-callback-N} and {@code
+     * latchkey-loss-N}, unless the application supplied an executor, and {@code latchkey-handover-N}, which submit
+     * notifications to the listeners' own executors. They are separate so that busy callbacks cannot delay the
+     * notification of a lost lease.
      */
     public static final class Callbacks implements Executor {
         private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
 
         private final Executor executor;
         private final Executor handover;
+        private final Executor losses;
         private final List<CallbackThreads> dedicated = new ArrayList<>();
 
         /** Uses the application's executor, or dedicated threads if it is null. */
         public Callbacks(@Nullable Executor executor, Network network) {
             this.executor = executor != null ? executor : dedicated(network, "latchkey-callback-");
             this.handover = dedicated(network, "latchkey-handover-");
+            this.losses = executor != null ? this : dedicated(network, "latchkey-loss-");
         }
 
         /**
@@ -387,8 +390,17 @@ public final class SharedClientState {
 
         /** Returns the same result, completed on the client's executor. */
         public <T> CompletionStage<T> publish(CompletableFuture<T> inner) {
+            return publish(inner, this);
+        }
+
+        /** Like {@link #publish(CompletableFuture)}, for the loss of a lease. */
+        public <T> CompletionStage<T> publishLoss(CompletableFuture<T> inner) {
+            return publish(inner, losses);
+        }
+
+        private static <T> CompletionStage<T> publish(CompletableFuture<T> inner, Executor on) {
             CompletableFuture<T> outer = new CompletableFuture<>();
-            var unused = inner.whenComplete((value, failure) -> execute(() -> {
+            var unused = inner.whenComplete((value, failure) -> on.execute(() -> {
                 if (failure == null) {
                     outer.complete(value);
                 } else {
