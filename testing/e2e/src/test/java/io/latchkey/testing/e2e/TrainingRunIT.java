@@ -43,8 +43,8 @@ class TrainingRunIT {
 
     /** Runs the launcher in a pipe, which stays open for as long as any process has inherited it. */
     private String run(Map<String, String> environment, int exitCode, String arguments) throws Exception {
-        List<String> command =
-                List.of("bash", "-c", "set -o pipefail; \"$0\" " + arguments + " 2>&1 9>&1 | cat", launcher.toString());
+        List<String> command = List.of(
+                "bash", "-c", "set -o pipefail; \"$0\" " + arguments + " 2>&1 9>&1 200>&1 | cat", launcher.toString());
         try (Program program = Program.start(Files.createTempFile(dir, "output", ""), command, environment)) {
             assertThat(program.awaitExit()).as(program.output()).isEqualTo(exitCode);
             return program.output();
