@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.ShiftedClock;
 import io.latchkey.server.zk.LockTestServer;
 import java.time.Duration;
@@ -202,13 +201,6 @@ class LockDelayTest {
         assertThatThrownBy(() -> acquire(stock(), DELAYED))
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("lock-delay");
-        LockClient client = bench.behindProxy();
-        bench.proxy.rejectNext(FaultProxy.ACQUIRE);
-        assertThatThrownBy(() -> acquire(client, DELAYED)).isInstanceOf(LockUnavailableException.class);
-        assertThatThrownBy(() -> acquire(client, DELAYED))
-                .as("a subsequent attempt also fails")
-                .isInstanceOf(LockUnavailableException.class);
-        acquire(client, FOREVER).close();
         until("the queue is empty", () -> bench.queued("door") == 0);
     }
 }

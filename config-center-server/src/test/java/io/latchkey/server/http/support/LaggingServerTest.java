@@ -17,6 +17,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class LaggingServerTest {
     }
 
     @Test
+    @Tag("access-05")
     void a_new_cluster_accepts_its_first_user_before_every_member_has_reported() {
         ClusterMembers both = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
         ClusterCapacity capacity = new ClusterCapacity(MemoryBudget.ofProcess());

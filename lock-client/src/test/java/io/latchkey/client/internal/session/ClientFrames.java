@@ -4,6 +4,7 @@ import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 /** The Java client's encoders and decoders, for the fuzz target of the client protocol. */
 public final class ClientFrames {
     private static final Chroot CHROOT = new Chroot("");
+    private static final int PUSH_READER = 1;
     private static final byte[] DATA = {1};
     private static final LockRequest.NewEntry ENTRY = new LockRequest.NewEntry("/locks/a", 1, "_c_2-lock-", DATA);
     private static final List<ZkRequest<?>> REQUESTS = List.of(
@@ -81,11 +83,14 @@ public final class ClientFrames {
     /** Returns an input of {@link #readResponses} for each decoder. */
     public static List<byte[]> responses() {
         return IntStream.range(0, READERS.size())
-                .mapToObj(reader -> ByteBuffer.allocate(204)
-                        .putInt(200)
-                        .putInt(reader)
-                        .putInt(1)
-                        .array())
+                .mapToObj(reader -> {
+                    ByteBuffer frame =
+                            ByteBuffer.allocate(204).putInt(200).putInt(reader).putInt(1);
+                    if (reader == PUSH_READER) { // One fragment, which has no keys.
+                        frame.putInt(ProtocolExtension.FRAGMENT).putInt(0).putInt(Integer.BYTES);
+                    }
+                    return frame.array();
+                })
                 .toList();
     }
 
