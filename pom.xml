@@ -64,7 +64,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-12-22T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Vert.x 5.2.4 lacks vertx-grpc-server, and 5.2.5 vertx-web. -->
     <vertx.version>5.2.3</vertx.version>
