@@ -146,18 +146,24 @@ class ArchiveIT {
 
     /** Each of these subsystems takes about as long to initialize as the JVM takes to start. */
     private static void assertLoadsLittle(String command) throws InterruptedException, IOException {
+        assertThat(loadedClasses("-Xshare:auto", command))
+                .anyMatch(line -> line.contains(" java.net.http.HttpClient source: shared objects file"));
+        // With the cache, the JVM loads all of its classes at once, including those that it never initializes.
+        assertThat(loadedClasses("-Xshare:off", command))
+                .noneMatch(line -> line.contains("databind.deser.BeanDeserializerFactory"))
+                .noneMatch(line -> line.contains("logback.classic.LoggerContext"))
+                .noneMatch(line -> line.contains("sun.security.ssl.SSLContextImpl"))
+                .noneMatch(line -> line.contains("java.lang.management.ManagementFactory"));
+    }
+
+    private static List<String> loadedClasses(String option, String command) throws InterruptedException, IOException {
         Path log = dir.resolve("classes.log");
         run(
                 "sh",
                 "-c",
-                "LATCHKEY_COMMAND_JAVA_OPTS=-Xlog:class+load:file=%s '%s' %s".formatted(log, program(), command));
-        List<String> loaded = Files.readAllLines(log);
-        assertThat(loaded)
-                .noneMatch(line -> line.contains("databind.deser.BeanDeserializerFactory"))
-                .noneMatch(line -> line.contains("logback.classic.LoggerContext"))
-                .noneMatch(line -> line.contains("sun.security.ssl.SSLContextImpl"))
-                .noneMatch(line -> line.contains("java.lang.management.ManagementFactory"))
-                .anyMatch(line -> line.contains(" java.net.http.HttpClient source: shared objects file"));
+                "LATCHKEY_COMMAND_JAVA_OPTS='%s -Xlog:class+load:file=%s' '%s' %s"
+                        .formatted(option, log, program(), command));
+        return Files.readAllLines(log);
     }
 
     /** This happens after a first start by the wrong user. */

@@ -76,9 +76,13 @@ class ConsumerProjectsIT {
         assertPackagesNoServerLibrary(target);
 
         // Only the test with @EmbeddedLatchkey, because the JVM reports only the first caller of each kind.
-        String test = "mvn -B -ntp -f %s -Dtest=ApplicationTest -Dunused.port=%d -Drelease.repository=file://%s test";
-        try (Program run =
-                workstation.start(test.formatted(target.getParent(), Ports.free(), workstation.sharedRepository()))) {
+        String test =
+                "mvn -B -ntp -f ~/%s -Dtest=ApplicationTest -Dunused.port=%d -Drelease.repository=file://$HOME/%s test"
+                        .formatted(
+                                target.getParent().getFileName(),
+                                Ports.free(),
+                                workstation.home().relativize(workstation.sharedRepository()));
+        try (Program run = workstation.start(test)) {
             assertThat(run.awaitExit(Duration.ofMinutes(10))).as(run::output).isZero();
             assertThat(run.output().lines())
                     .filteredOn(line -> line.startsWith("WARNING:"))

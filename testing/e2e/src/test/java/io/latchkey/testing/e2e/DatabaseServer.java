@@ -70,7 +70,7 @@ record DatabaseServer(Program process, String url) implements AutoCloseable {
         return ready(
                 server,
                 "ready for connections",
-                "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true");
+                "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true&sslMode=disable");
     }
 
     private static DatabaseServer ready(Program server, String message, String url) {
