@@ -472,8 +472,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <!-- In legacy mode, 3.12.0 cannot resolve the internal packages that the site's Javadoc excludes. -->
-          <version>3.11.2</version>
+          <version>3.12.0</version>
           <configuration>
             <!-- The client's module descriptor is only in its jar. -->
             <legacyMode>true</legacyMode>
