@@ -30,7 +30,7 @@ record Build(Path sources, Path archive, Distribution servers) {
         // rejects the option, but only after it has created the cache.
         sh("""
                 LATCHKEY_COMMAND_JAVA_OPTS=-XX:ActiveProcessorCount=4 "$2/bin/latchkey" --create-cache &
-                "$2/bin/latchkey" server --create-cache
+                "$2/bin/latchkey" server --create-cache &
                 wait
                 """, sources, archive);
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
