@@ -127,8 +127,8 @@
 
     <!-- The JVM options that Chronicle Queue requires. The executable jar sets them in its manifest. -->
     <chronicle.jvm.args>--add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.jvm.args>
-    <!-- By default, a full collection leaves some garbage in place as int arrays, which leak tests would count as live. -->
-    <test.jvm.args>-XX:MarkSweepDeadRatio=0 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true -Xmx1500m ${chronicle.jvm.args}</test.jvm.args>
+    <!-- Object headers are compact, as in a server. By default, a full collection leaves some garbage in place as int arrays, which leak tests would count as live. -->
+    <test.jvm.args>-XX:+UseCompactObjectHeaders -XX:MarkSweepDeadRatio=0 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.announcer.disable=true -Dchronicle.disk.monitor.disable=true -Xmx1500m ${chronicle.jvm.args}</test.jvm.args>
   </properties>
 
   <dependencyManagement>

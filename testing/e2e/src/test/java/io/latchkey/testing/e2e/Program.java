@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class Program implements AutoCloseable {
     static final Path JAR = Repository.DISTRIBUTION.resolve("target/latchkey.jar");
 
+    /** As in jvm.options. A class archive works only with the kind of headers that it was created with. */
+    private static final String COMPACT_HEADERS = "-XX:+UseCompactObjectHeaders";
+
     /** Most processes here are short-lived, so expensive JIT compilation does not pay off. */
     static final List<String> SHORT_LIVED = List.of(
             "-XX:+UseSerialGC",
@@ -26,6 +29,7 @@ final class Program implements AutoCloseable {
             "-XX:CICompilerCount=1",
             "-XX:C1MaxInlineSize=10",
             "-XX:-UsePerfData",
+            COMPACT_HEADERS,
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages");
 
@@ -73,7 +77,7 @@ final class Program implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        command.addAll(archive(List.of(java(), "-Xmx256m", "-jar", JAR.toString()), "server"));
+        command.addAll(archive(List.of(java(), "-Xmx256m", COMPACT_HEADERS, "-jar", JAR.toString()), "server"));
         command.addAll(List.of("-Xmx" + heapMib + "m", "-XX:TieredStopAtLevel=1", "-jar", JAR.toString()));
         command.addAll(List.of("server", "--config", config.toString()));
         return start(output, command, Map.of());
