@@ -513,6 +513,8 @@
                 <additionalOptions>--add-stylesheet '${project.basedir}/distribution/site/javadoc.css'</additionalOptions>
                 <bottom>Licensed under the Apache License 2.0.</bottom>
                 <use>false</use>
+                <!-- The JDK's stylesheet imports the fonts even if they are left out. -->
+                <disableNoFonts>true</disableNoFonts>
               </configuration>
             </execution>
           </executions>
