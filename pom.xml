@@ -78,6 +78,7 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <re2j.version>1.9</re2j.version>
     <kotlinx-collections-immutable.version>0.5.2</kotlinx-collections-immutable.version>
     <lz4-java.version>1.17.1</lz4-java.version>
@@ -282,6 +283,13 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bc-jdk18on-bom</artifactId>
+        <version>${bouncycastle.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -204,6 +204,21 @@
                     <exclude>net/jpountz/util/windows/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <!--
+                    Bouncy Castle only encodes certificates, and the JDK signs them. Its own algorithms would add 6 MB, and
+                    Netty would load its security provider in every server.
+                  -->
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>org/bouncycastle/crypto/*/**/*.class</exclude>
+                    <exclude>org/bouncycastle/jcajce/provider/**</exclude>
+                    <exclude>org/bouncycastle/jce/provider/**</exclude>
+                    <exclude>org/bouncycastle/math/**</exclude>
+                    <exclude>org/bouncycastle/pqc/**</exclude>
+                  </excludes>
+                </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
