@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.zab.platform.Platform;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;

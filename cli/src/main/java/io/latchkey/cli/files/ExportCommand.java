@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Export keys to files, or all data for ZooKeeper.",
             "Values are written byte for byte. The key db/url becomes the file url in the directory db.",
-            "With --format, the destination is one file that contains all keys."
+            "With --format, the destination is one file that contains all keys.",
+            "New files are readable only by their owner. Existing files keep their mode."
         },
         footer = {
             "  latchkey export orders                        to the directory orders",

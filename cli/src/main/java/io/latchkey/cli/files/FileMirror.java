@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

@@ -2,9 +2,8 @@ package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.CliException;
 import io.latchkey.zab.platform.RetryingFileOps;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Arrays;
@@ -97,9 +96,8 @@ final class KeyPathMapper {
      * @param comment {@link #MARK}, or empty for other tools' formats
      */
     static void writeArchive(Path archive, String comment, SortedMap<String, byte[]> files) throws IOException {
-        Path fresh = archive.resolveSibling(archive.getFileName() + ".latchkey-new");
-        try (OutputStream out = Files.newOutputStream(fresh);
-                ZipOutputStream zip = new ZipOutputStream(out)) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.setComment(comment);
             for (var file : files.entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
@@ -109,6 +107,9 @@ final class KeyPathMapper {
                 zip.closeEntry();
             }
         }
+        Path fresh = archive.resolveSibling(archive.getFileName() + ".latchkey-new");
+        RetryingFileOps.delete(fresh);
+        StagingDirectory.write(fresh, FileContent.plain(bytes.toByteArray()), archive);
         RetryingFileOps.move(fresh, archive);
     }
 }

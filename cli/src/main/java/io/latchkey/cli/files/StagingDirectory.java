@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class StagingDirectory {
     static final String NAME = ".latchkey-sync.new";
 
+    private static final String ACL = "acl:acl";
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
 
     private final DirectoryWriter folder;
@@ -54,25 +57,27 @@ final class StagingDirectory {
     }
 
     /**
-     * Writes a replacement file with the owner, group and permissions of the original. A secret gets only the owner's
-     * permissions.
+     * Writes a replacement file with the owner, group and permissions of the original. Without an original, and for a
+     * decrypted value, only the owner has access.
      */
     static void write(Path fresh, FileContent content, Path there) throws IOException {
-        PosixFileAttributeView old = Files.isRegularFile(there) ? view(there) : null;
-        PosixFileAttributeView view = view(fresh);
+        boolean replaces = Files.isRegularFile(there);
+        OwnerOnlyFiles.create(fresh);
         if (content.isSecret()) {
-            OwnerOnlyFiles.create(fresh);
-        } else if (old != null && view != null) {
-            Files.createFile(fresh);
-            view.setPermissions(PRIVATE); // Keep it private until it has the original's permissions.
+            OwnerOnlyFiles.restrict(fresh); // Some file systems ignore the permissions.
         }
         Files.write(fresh, content.bytes());
-        if (old != null && view != null) {
-            PosixFileAttributes wanted = old.readAttributes();
+        PosixFileAttributeView view = view(fresh);
+        if (replaces && view != null) {
+            PosixFileAttributes wanted = Files.readAttributes(there, PosixFileAttributes.class);
             copyOwner(wanted, view);
             // Set these last, because changing the owner clears some bits.
             view.setPermissions(
                     content.isSecret() ? OwnerOnlyFiles.ownerPart(wanted.permissions()) : wanted.permissions());
+        } else if (replaces
+                && !content.isSecret()
+                && Files.getFileAttributeView(fresh, AclFileAttributeView.class) != null) {
+            Files.setAttribute(fresh, ACL, Files.getAttribute(there, ACL));
         }
     }
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Keep local files synchronized with a namespace.",
             "All files of a release are updated together, and then the --exec command runs. Releases that arrive"
                     + " while it runs trigger one more run. Only files created by this command are deleted. Files stay"
-                    + " unchanged while no server is reachable.",
+                    + " unchanged while no server is reachable. New files are readable only by their owner.",
             "The command registers as an instance, so it receives gray releases and appears in 'latchkey delivery'. If"
                     + " --check or --exec fails, it reports the change as refused. When it stops, it replaces gray values with the published"
                     + " ones. With --once, it writes only published values and is not an instance.",

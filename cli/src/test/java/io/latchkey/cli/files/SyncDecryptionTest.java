@@ -89,7 +89,7 @@ class SyncDecryptionTest {
             server.runOk("put", "web/password", cipher.encrypt("tiger1"));
             server.runOk("put", "web/user", "ann");
             server.runOk("sync", "web", conf.toString(), "--once", keyOption);
-            assertThat(mode(conf.resolve("user"))).isEqualTo(mode(Files.createFile(dir.resolve("new"))));
+            assertThat(mode(conf.resolve("user"))).isEqualTo("rw-------");
             server.runOk("put", "web/password", undecryptable);
             server.runOk("put", "web/user", "bob");
 

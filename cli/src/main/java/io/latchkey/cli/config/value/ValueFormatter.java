@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.protocol.StrictText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -46,7 +46,7 @@ public final class ValueFormatter {
 
     public static void save(JsonNode response, Path file) {
         try {
-            Files.write(file, bytes(response));
+            OwnerOnlyFiles.write(file, bytes(response));
         } catch (NoSuchFileException e) {
             throw new CliException("cannot write " + file + ": the directory does not exist");
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.latchkey.server.backup.DirectoryOwner;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.zab.platform.DirectorySync;
+import io.latchkey.zab.platform.FilePermissions;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +69,11 @@ public record OfflineExport(ProgressListener progress) {
         Files.createDirectories(folder);
         Path unfinished = folder.resolve("unfinished");
         ZooKeeperSnapshotWriter writer = new ZooKeeperSnapshotWriter(tree, progress);
+        Files.deleteIfExists(unfinished);
         try (FileChannel channel = FileChannel.open(
                 unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                FilePermissions.of(unfinished, "rw-------"))) {
             writer.write(Channels.newOutputStream(channel));
             channel.force(true);
         }
