@@ -42,6 +42,7 @@ import io.latchkey.cli.files.DiffCommand;
 import io.latchkey.cli.files.ExportCommand;
 import io.latchkey.cli.files.ImportCommand;
 import io.latchkey.cli.files.SyncCommand;
+import io.latchkey.cli.init.InitCommand;
 import io.latchkey.cli.kubernetes.ReconcileCommand;
 import io.latchkey.cli.locks.ElectCommand;
 import io.latchkey.cli.locks.LockCommand;
@@ -204,6 +205,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         lock.put("elect", ElectCommand::new);
         Map<String, Supplier<Object>> cluster = group(groups, "Cluster commands");
         cluster.put("dev", DevCommand::new);
+        cluster.put("init", InitCommand::new);
         cluster.put("server", () -> SettingOptions.addTo(new CommandLine(new ServerCommand())));
         cluster.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
         cluster.put("status", StatusCommand::new);
