@@ -59,7 +59,7 @@ record CertificateAuthority(Identity identity) {
     /** A certificate and its private key. */
     record Identity(X509Certificate certificate, PrivateKey key) {
         String certificatePem() throws IOException, GeneralSecurityException {
-            return pem("CERTIFICATE", certificate.getEncoded());
+            return pem(certificate);
         }
 
         String keyPem() throws IOException {
@@ -68,14 +68,6 @@ record CertificateAuthority(Identity identity) {
 
         Instant expires() {
             return certificate.getNotAfter().toInstant();
-        }
-
-        private static String pem(String type, byte[] content) throws IOException {
-            StringWriter text = new StringWriter();
-            try (PemWriter writer = new PemWriter(text)) {
-                writer.writeObject(new PemObject(type, content));
-            }
-            return text.toString();
         }
     }
 
@@ -130,6 +122,24 @@ record CertificateAuthority(Identity identity) {
                 .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives))
                 .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier());
         return new Identity(sign(builder, identity.key()), keys.getPrivate());
+    }
+
+    /** Returns what a server sends after its own certificate: an intermediate CA, for clients that trust only the root. */
+    String chainPem() throws IOException, GeneralSecurityException {
+        X509Certificate own = identity.certificate();
+        return own.getSubjectX500Principal().equals(own.getIssuerX500Principal()) ? "" : pem(own);
+    }
+
+    static String pem(X509Certificate certificate) throws IOException, GeneralSecurityException {
+        return pem("CERTIFICATE", certificate.getEncoded());
+    }
+
+    private static String pem(String type, byte[] content) throws IOException {
+        StringWriter text = new StringWriter();
+        try (PemWriter writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject(type, content));
+        }
+        return text.toString();
     }
 
     /** Repeats the CA's own identifier, which another tool may have derived differently. */

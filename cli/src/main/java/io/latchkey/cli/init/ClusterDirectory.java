@@ -70,27 +70,32 @@ record ClusterDirectory(
     /** The settings that all servers share. */
     private record Peers(String cluster, SortedMap<Integer, MemberSpec> servers) {}
 
-    /** Writes a new CA and password, and the directories of the first servers. */
+    /** Writes a password and the directories of the first servers, and a CA unless the operator has supplied one. */
     List<Server> create(List<Host> hosts) throws IOException, GeneralSecurityException {
-        boolean empty = Files.isDirectory(path) && NewFiles.children(path).isEmpty();
-        if (!empty && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+        boolean ownCa = hasOnly(CA_CERTIFICATE, CA_KEY);
+        if (!ownCa && !hasOnly() && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    path + " already exists; pass --dir with a new or empty directory"
-                            + (Files.exists(path.resolve(CA_CERTIFICATE))
-                                    ? ", or --add or --renew to use the CA that it contains"
-                                    : ""));
+                    path + " already exists; pass --dir with a directory that is new, empty, or has only your own "
+                            + CA_CERTIFICATE + " and " + CA_KEY + ". For an existing cluster, pass --add or --renew");
         }
-        CertificateAuthority authority = CertificateAuthority.create();
+        NewFiles files = new NewFiles(path);
+        CertificateAuthority authority = ownCa ? authority() : CertificateAuthority.create();
+        String trusted = ownCa ? trustedPem() : authority.identity().certificatePem();
+        if (!ownCa) {
+            files.add(CA_CERTIFICATE, trusted);
+            files.addSecret(CA_KEY, authority.identity().keyPem());
+        }
         byte[] secret = new byte[PASSWORD_BYTES];
         RANDOM.nextBytes(secret);
         String password = HexFormat.of().formatHex(secret);
-        String trusted = authority.identity().certificatePem();
-        NewFiles files = new NewFiles(path);
-        files.add(CA_CERTIFICATE, trusted);
-        files.addSecret(CA_KEY, authority.identity().keyPem());
         files.addSecret(PASSWORD, password + "\n");
         return writeServers(files, hosts, new Peers(CLUSTER_NAME, new TreeMap<>()), authority, trusted, password);
+    }
+
+    private boolean hasOnly(String... names) throws IOException {
+        return Files.isDirectory(path)
+                && NewFiles.children(path).equals(Stream.of(names).map(path::resolve).toList());
     }
 
     /** Writes the directories of servers that join the cluster. They get IDs that no server has had. */
@@ -99,7 +104,7 @@ record ClusterDirectory(
         // A joining server receives its users from the leader, so the operator may have moved the password away.
         Path passwordFile = path.resolve(PASSWORD);
         String password = Files.exists(passwordFile) ? SecretFile.read(passwordFile, "the password") : null;
-        String trusted = Files.readString(path.resolve(CA_CERTIFICATE));
+        String trusted = trustedPem();
         return writeServers(new NewFiles(path), hosts, peers(), authority, trusted, password);
     }
 
@@ -174,7 +179,7 @@ record ClusterDirectory(
         names.addAll(extraNames);
         names.addAll(LOOPBACK_NAMES);
         Identity identity = authority.issue(names);
-        files.add(directory + "/" + CERTIFICATE, identity.certificatePem());
+        files.add(directory + "/" + CERTIFICATE, identity.certificatePem() + authority.chainPem());
         files.addSecret(directory + "/" + KEY, identity.keyPem());
         return identity;
     }
@@ -276,14 +281,31 @@ record ClusterDirectory(
         return path.resolve(host).resolve(CERTIFICATE);
     }
 
-    private static List<HostName> namesIn(Path file) throws IOException, GeneralSecurityException {
+    /** Returns only the certificates in the CA file. An operator's own file may also hold the key, which no host gets. */
+    private String trustedPem() throws IOException, GeneralSecurityException {
+        StringBuilder pem = new StringBuilder();
+        for (X509Certificate certificate : certificatesIn(path.resolve(CA_CERTIFICATE))) {
+            pem.append(CertificateAuthority.pem(certificate));
+        }
+        return pem.toString();
+    }
+
+    private static List<X509Certificate> certificatesIn(Path file) throws IOException, GeneralSecurityException {
         KeyStoreSource source = new KeyStoreSource(file);
         KeyStore store = source.trustStore(source.contents());
-        List<HostName> names = new ArrayList<>();
+        List<X509Certificate> certificates = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
-            Collection<List<?>> entries = ((X509Certificate) store.getCertificate(alias)).getSubjectAlternativeNames();
-            for (List<?> entry : entries == null ? List.<List<?>>of() : entries) {
-                names.add(HostName.parse(entry.get(1).toString()));
+            certificates.add((X509Certificate) store.getCertificate(alias));
+        }
+        return certificates;
+    }
+
+    private static List<HostName> namesIn(Path file) throws IOException, GeneralSecurityException {
+        List<HostName> names = new ArrayList<>();
+        for (X509Certificate certificate : certificatesIn(file)) {
+            Collection<List<?>> entries = certificate.getSubjectAlternativeNames();
+            if (entries != null && certificate.getBasicConstraints() < 0) {
+                entries.forEach(entry -> names.add(HostName.parse(entry.get(1).toString())));
             }
         }
         if (names.isEmpty()) {

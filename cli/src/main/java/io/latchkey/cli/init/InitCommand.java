@@ -45,7 +45,8 @@ public final class InitCommand extends ClientCommand {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "cluster",
-            description = "Directory for the CA and the hosts' directories. Default: ${DEFAULT-VALUE}.")
+            description = "Directory for the CA and the hosts' directories. To use your own CA, first put its ca.crt and"
+                    + " ca.key there. Default: ${DEFAULT-VALUE}.")
     private Path directory = Path.of("cluster");
 
     @Option(names = "--add", description = "Prepare further servers for the cluster in DIR.")

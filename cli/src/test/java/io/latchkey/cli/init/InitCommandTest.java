@@ -192,6 +192,22 @@ class InitCommandTest {
         verify(certificate(file("renewal_1/a.example/server.crt")), next.resolve("ca.crt"));
     }
 
+    @Test
+    void own_ca_signs_the_certificates_and_its_key_reaches_no_host() throws Exception {
+        Path own = dir.resolve("own");
+        assertThat(CliRun.of("init", "--dir", own.toString(), "localhost").exitCode())
+                .isZero();
+        String both = Files.readString(own.resolve("ca.crt")) + Files.readString(own.resolve("ca.key"));
+        Files.createDirectory(file(""));
+        Files.writeString(file("ca.crt"), both);
+        Files.writeString(file("ca.key"), both);
+
+        succeed("a.example");
+
+        verify(certificate(file("a.example/server.crt")), own.resolve("ca.crt"));
+        assertThat(file("a.example/ca.crt")).hasSameTextualContentAs(own.resolve("ca.crt"));
+    }
+
     private CliRun init(String arguments) {
         return CliRun.of(Stream.concat(Stream.of("init", "--dir", file("").toString()), Stream.of(arguments.split(" ")))
                 .toArray(String[]::new));
