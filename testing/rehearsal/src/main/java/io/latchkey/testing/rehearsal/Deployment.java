@@ -24,49 +24,38 @@ final class Deployment implements Closeable {
 
     private final Transcript transcript;
     private final Map<Integer, Process> processes = new HashMap<>();
+    private final String init;
     private Build build;
+    private int renewals;
 
-    Deployment(Build build, Path directory, Transcript transcript) {
+    /** @param latest writes the settings and certificates, also for an earlier release */
+    Deployment(Build build, Build latest, Path directory, Transcript transcript) {
         this.build = build;
+        this.init = "'" + latest.archive() + "/bin/latchkey' init ";
         this.directory = directory;
         this.transcript = transcript;
     }
 
-    /** Starts the cluster and signs in. It has a bootstrap password, because otherwise it would refuse to start empty. */
+    /** Starts the cluster and signs in. */
     void create() throws IOException, InterruptedException {
-        run("""
-                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 \\
-                  -subj '/CN=Latchkey CA' -keyout ca.key -out ca.crt
-                openssl rand -hex 16 >admin.password
-                echo subjectAltName=DNS:localhost,IP:127.0.0.1,IP:%s >server.ext""".formatted(Topology.RELAY_HOST));
+        run(init + topology.hosts() + " && cp cluster/ca.crt .");
         for (int id : SERVERS) {
-            run("mkdir -p server-%1$d/disk && mount -t tmpfs -o size=1500m tmpfs server-%1$d/disk".formatted(id));
-            issueCertificate(id);
-            Files.writeString(config(id), """
-                    id: %1$d
-                    data: {dir: "%2$s/server-%1$d/disk/data"}
-                    bootstrap: {adminPasswordFile: "%2$s/admin.password"}
-                    peers:
-                      cluster: production
-                      servers: "%3$s"
-                      address: 127.0.0.1
-                      tlsCertificate: "%2$s/server-%1$d/server.crt"
-                      tlsKey: "%2$s/server-%1$d/server.key"
-                      tlsCa: "%2$s/ca.crt"
-                    client: {port: none, tlsPort: %4$d, signInRequired: true}
-                    http:
-                      port: %5$d
-                      proxies: [127.0.0.1]
-                      passwordRounds: 10000 # The default costs seconds per sign-in without the optimizing compiler.
-                      tlsCertificate: "%2$s/server-%1$d/server.crt"
-                      tlsKey: "%2$s/server-%1$d/server.key"
-                      auditFile: "%2$s/server-%1$d/audit.json"
-                    """.formatted(
-                            id, directory, topology.peers(), topology.clientPort(id), topology.httpPort(id)));
+            run("""
+                    mkdir -p server-%1$d/disk && mount -t tmpfs -o size=1500m tmpfs server-%1$d/disk
+                    install -m 0600 cluster/%2$s/* server-%1$d/""".formatted(id, topology.hostDirectory(id)));
+            String written = "/cluster/" + topology.hostDirectory(id);
+            Files.writeString(
+                    config(id),
+                    Files.readString(config(id))
+                            .replace(written + "/data", "/server-" + id + "/disk/data")
+                            .replace(written, "/server-" + id)
+                            .replace("address: " + Topology.RELAY_HOST, "address: 127.0.0.1")
+                            // The default costs seconds per sign-in without the optimizing compiler.
+                            .replace("\nhttp:\n", "\nhttp:\n  proxies: [127.0.0.1]\n  passwordRounds: 10000\n"));
         }
         start(SERVERS);
         startBalancer();
-        run("latchkey login --user admin --password-file admin.password");
+        run("latchkey login --user admin --password-file cluster/admin.password");
     }
 
     private void startBalancer() throws IOException, InterruptedException {
@@ -78,13 +67,12 @@ final class Deployment implements Closeable {
         until("curl -fs --cacert ca.crt " + topology.urls(Route.BALANCED) + "/readyz");
     }
 
-    void issueCertificate(int id) throws IOException, InterruptedException {
-        run("""
-                cd server-%d
-                openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \\
-                  -subj /CN=localhost -keyout server.key -out server.csr
-                openssl x509 -req -in server.csr -extfile ../server.ext -days 365 \\
-                  -CA ../ca.crt -CAkey ../ca.key -CAcreateserial -out server.crt""".formatted(id));
+    void installRenewedCertificates() throws IOException, InterruptedException {
+        run(init + "--renew " + topology.hosts());
+        renewals++;
+        for (int id : SERVERS) {
+            run("install -m 0600 cluster/renewal_%d/%s/* server-%d/".formatted(renewals, topology.hostDirectory(id), id));
+        }
     }
 
     Build build() {

@@ -67,13 +67,22 @@ final class Operator {
         cluster.create();
         setRules(READ_RULE, LOCK_RULES);
         cluster.run("latchkey put orders/pool.timeout 30s && latchkey put status/created true && mkdir backups");
-        cluster.run(
-                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >"
-                        + Scraper.TOKEN_FILE);
+        createToken("monitoring", "'read server'", Scraper.TOKEN_FILE);
+        createToken("backup", "'backup server'", "backup.token");
         put();
         cluster.run("latchkey tokens create orders --role orders --expires 90d >" + Application.TOKEN_FILE);
         fleet.start();
         verify();
+    }
+
+    /** Uses the built-in role, or its rules if the run includes the earlier release, which does not have it. */
+    private void createToken(String builtIn, String rules, String file) throws IOException, InterruptedException {
+        String role = builtIn;
+        if (!released.equals(latest)) {
+            role += "-job";
+            cluster.run("latchkey roles set " + role + " " + rules);
+        }
+        cluster.run("latchkey tokens create %s --role %s --expires 90d >%s".formatted(builtIn, role, file));
     }
 
     /** Performs the operation, and waits until every application works again. */
@@ -98,7 +107,7 @@ final class Operator {
                 }
                 case MOVE_JOURNAL -> moveJournal(target(servers));
                 case RENEW_CERTIFICATES -> renewCertificates();
-                case BACK_UP -> cluster.run("latchkey backup backups --keep 14");
+                case BACK_UP -> cluster.run("latchkey backup backups --keep 14 --token-file backup.token");
                 case CLEAR_LOCKS -> clearLocks();
                 case ROTATE_TOKEN -> {
                     rotateToken("90d");
@@ -230,7 +239,7 @@ final class Operator {
                 cd server-%d
                 target=$(mktemp -d "$PWD/disk/log.XXXXXX")
                 mv disk/*/journal "$target/"
-                sed -i -E "s|^(data: [^,}]*).*|\\1, logDir: '$target'}|" latchkey.yaml""".formatted(id));
+                sed -i -e '/^  logDir:/d' -e "s|^data:|&\\n  logDir: '$target'|" latchkey.yaml""".formatted(id));
         cluster.start(List.of(id));
         cluster.until("latchkey status");
     }
@@ -249,9 +258,7 @@ final class Operator {
     }
 
     private void renewCertificates() throws IOException, InterruptedException {
-        for (int id : SERVERS) {
-            cluster.issueCertificate(id);
-        }
+        cluster.installRenewedCertificates();
         for (int id : SERVERS) {
             for (int port : List.of(cluster.topology.clientPort(id), cluster.topology.httpPort(id))) {
                 cluster.until(
@@ -365,7 +372,7 @@ final class Operator {
         // A production server listens on more than loopback, and may restart before the operator arrives.
         String config = " server-" + survivor + "/latchkey.yaml";
         cluster.stop(survivor, random.nextBoolean());
-        cluster.run("sed -i 's/^http:$/&\\n  address: 0.0.0.0/'" + config + " && grep -F 0.0.0.0" + config);
+        cluster.run("sed -i '/^http:/,/address:/s/address:.*/address: 0.0.0.0/'" + config + " && grep -F 0.0.0.0" + config);
         cluster.launch(List.of(survivor));
         String onSurvivor =
                 " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);
@@ -374,12 +381,12 @@ final class Operator {
         monitoring.beforeRepair();
         cluster.run("latchkey backup survivor.backup --without-leader" + onSurvivor);
         erase(SERVERS); // The survivor may have sent its data to the others before it stopped leading.
-        cluster.run("sed -i '/^  address: 0.0.0.0/d'" + config);
-        cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
+        cluster.run("sed -i 's/address: 0.0.0.0/address: 127.0.0.1/'" + config);
+        cluster.run("sed -i \"s|^bootstrap:|&\\n  backupFile: '$PWD/survivor.backup'|\" server-*/latchkey.yaml");
         cluster.start(SERVERS);
         cluster.run("latchkey get orders/pool.max-size | grep -x " + lastSize);
         // Otherwise a later start-empty would restore this backup.
-        cluster.run("sed -i \"s|backupFile: '[^']*', ||\" server-*/latchkey.yaml");
+        cluster.run("sed -i /backupFile:/d server-*/latchkey.yaml");
     }
 
     private void loseDataAndRestore(Monitoring monitoring) throws IOException, InterruptedException {

@@ -84,9 +84,14 @@ final class Topology implements AutoCloseable {
                 join("\n", id -> "  server s%1$d 127.0.0.1:%2$d track http/s%1$d".formatted(id, clientPort(id))));
     }
 
-    /** Returns the value of {@code peers.servers}. */
-    String peers() {
-        return join(",", id -> id + "=" + RELAY_HOST + ":" + peerPort(id));
+    /** Returns the arguments of {@code latchkey init}. */
+    String hosts() {
+        return join(" ", id -> "%s:%d:%d:%d".formatted(RELAY_HOST, peerPort(id), clientPort(id), httpPort(id)));
+    }
+
+    /** Returns the name of the directory that {@code latchkey init} writes for a server. */
+    String hostDirectory(int id) {
+        return RELAY_HOST + "_" + peerPort(id);
     }
 
     String urls(Route route) {
