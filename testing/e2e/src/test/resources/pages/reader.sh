@@ -11,7 +11,7 @@ elsewhere() {
   cat >/dev/null
   echo "left to other tests: $*"
 }
-for program in sudo docker kubectl mvn npm pip java; do
+for program in sudo scp docker kubectl mvn npm pip java; do
   eval "$program() { elsewhere $program \"\$@\"; }"
 done
 tee() { cat; } # the target is writable only by root

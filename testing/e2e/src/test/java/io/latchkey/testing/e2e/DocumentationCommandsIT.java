@@ -41,7 +41,7 @@ class DocumentationCommandsIT {
     private static final String DATE = "#!/bin/sh\necho 2026-12-24T16:00:00Z\n";
 
     private static final List<String> PROGRAMS = List.of(
-            "latchkey latchkey-bench latchkey-faults latchkey-rehearsal latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo docker kubectl helm head cksum sleep"
+            "latchkey latchkey-bench latchkey-faults latchkey-rehearsal latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo scp docker kubectl helm head cksum sleep"
                     .split(" "));
 
     @TempDir
@@ -73,6 +73,7 @@ class DocumentationCommandsIT {
         Tools.require(shell[0]);
         Path home = Files.createDirectory(dir.resolve(page.getFileName() + "-" + shell[0]));
         Path bin = Files.createDirectory(home.resolve("bin"));
+        Files.createFile(Files.createDirectory(home.resolve("HOST")).resolve("latchkey.yaml")); // For HOST/*.
         for (String program :
                 Stream.concat(PROGRAMS.stream(), Stream.of("python3", "node")).toList()) {
             String stub = PROGRAMS.contains(program) ? STUB : STUB + READS;
