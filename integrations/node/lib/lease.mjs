@@ -233,6 +233,7 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout }, binding: new Binding() };
       const { response, sent } = await context.cluster.callHedged(request, until, signal);
       const lease = new Kind(context, name, response.lease, sent, request.binding);
+      if (response.warning) context.log("warn", `waiting for ${name}: ${response.warning}`);
       let granted;
       try {
         granted = await lease[AWAIT_GRANT](path, options, end, signal);

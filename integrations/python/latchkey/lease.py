@@ -274,6 +274,8 @@ def _acquire(
         request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)}, binding=binding)
         response, sent = client._cluster.call_hedged(request, until, stopped)
         lease = kind(client, name, str(response["lease"]), sent, binding)
+        if "warning" in response:
+            _log.warning("waiting for %s: %s", name, response["warning"])
         try:
             granted = lease._await_grant(path, options, end, stopped)
             if stopped():
