@@ -13,7 +13,10 @@ set "_LATCHKEY_JAVA=java.exe"
 if defined JAVA_HOME set "_LATCHKEY_JAVA=%JAVA_HOME:"=%\bin\java.exe"
 if defined JAVA_HOME if not exist "%_LATCHKEY_JAVA%" goto no_java
 if not defined JAVA_HOME for %%j in (java.exe) do if "%%~$PATH:j" == "" goto no_java
-"%_LATCHKEY_JAVA%" -fullversion 2>&1 | findstr /r /c:"version .1[0-9.]" /c:"version .2[0-4]" >nul && goto no_java
+rem --full-version starts no JVM. Without "call", cmd would strip the quotes from some paths.
+set "_LATCHKEY_JAVA_VERSION=0"
+for /f "tokens=2 delims=.+- " %%v in ('call "%_LATCHKEY_JAVA%" --full-version 2^>nul') do set "_LATCHKEY_JAVA_VERSION=%%v"
+if %_LATCHKEY_JAVA_VERSION% lss 25 goto no_java
 if "%~1" == "server" goto server
 if "%~1" == "dev" goto server
 set "_LATCHKEY_OPTIONS=--sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
@@ -53,8 +56,8 @@ exit /b %errorlevel%
 "%_LATCHKEY_JAVA%" "@%_LATCHKEY_HOME%\conf\jvm.options" %LATCHKEY_JAVA_OPTS% -jar "%_LATCHKEY_JAR%" %*
 exit /b %errorlevel%
 :no_jar
-echo latchkey: %_LATCHKEY_JAR% is missing: unpack the archive again>&2
+echo latchkey: "%_LATCHKEY_JAR%" is missing: unpack the archive again>&2
 exit /b 1
 :no_java
-echo latchkey: %_LATCHKEY_JAVA% is missing or too old; install Java 25 or later, or correct JAVA_HOME>&2
+echo latchkey: "%_LATCHKEY_JAVA%" is missing or too old; install Java 25 or later, or correct JAVA_HOME>&2
 exit /b 1
