@@ -157,7 +157,7 @@ final class TestSummary {
     /** Prints the goals that failed for another reason than a test, such as a compilation error or a crashed JVM. */
     private static void printBuildErrors(List<String> mavenLog) {
         List<String> errors = new ArrayList<>();
-        boolean relevant = mavenLog.stream().noneMatch(line -> line.matches("\\[INFO] BUILD (SUCCESS|FAILURE)"));
+        boolean relevant = mavenLog.stream().noneMatch(line -> line.matches(".* BUILD (SUCCESS|FAILURE)"));
         for (String line : mavenLog) {
             if (line.startsWith("[ERROR] Failed to execute goal")) {
                 relevant = !line.contains("There are test failures");
