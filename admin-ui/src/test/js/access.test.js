@@ -14,18 +14,13 @@ test('converts between keys and audit resources', () => {
 });
 
 test('the anonymous role is not assignable', () => {
-  const roles = ['admin', 'anonymous', 'anonymous-when-open', 'team'].map(name => ({ name }));
+  const roles = ['admin', 'anonymous', 'team'].map(name => ({ name }));
   assert.deepEqual(access.assignableRoles(roles), ['admin', 'team']);
 });
 
 test('the client port is open while the anonymous role has rules', () => {
-  const first = ['read config:', 'write config:', 'read lock:', 'lock lock:', 'read path:/', 'write path:/'];
-  const port = (/** @type {string[]} */ ...rules) => access.clientPortState([{ name: 'anonymous', rules }, { name: 'anonymous-when-open', rules: first }]);
-  assert.deepEqual([port(), port('read config:'), port(...first)].map(({ open, wide }) => [open, wide]),
-    [[false, false], [true, false], [true, true]]);
-  assert.equal(access.areDefaultAnonymousRules(port().kept), true);
-  assert.equal(access.areDefaultAnonymousRules(['read config:']), false);
-  assert.deepEqual(access.clientPortState([]).kept, []);
+  assert.deepEqual(access.anonymousRules([{ name: 'viewer', rules: ['read config:'] }]), []);
+  assert.deepEqual(access.anonymousRules([{ name: 'anonymous', rules: ['read config:a'] }]), ['read config:a']);
 });
 
 test('a token expires after a number of days, or never', () => {

@@ -3255,10 +3255,13 @@ paths:
       tags: [access]
       operationId: removeUser
       x-permission: administer server
-      summary: Delete a user. Application tokens that the user created stay valid
+      summary: Delete a user
       parameters:
         - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The user name}
-        - {name: withTokens, in: query, description: Also revoke the application tokens that the user created, schema: {type: boolean, default: false}}
+        - name: withTokens
+          in: query
+          description: Whether to revoke the application tokens that the user created. If there are any, omitting it fails with 409
+          schema: {type: boolean}
       security: [{adminKey: []}, {}]
       responses:
         "204": {description: Deleted}
@@ -3284,7 +3287,9 @@ paths:
               additionalProperties: false
               properties:
                 disable: {type: boolean, default: false, description: Also disable the accounts}
-                withTokens: {type: boolean, default: false, description: Also revoke the application tokens that these accounts created}
+                withTokens:
+                  type: boolean
+                  description: Whether to revoke the application tokens that these accounts created. If there are any and `disable` is true, omitting it fails with 409
       security: [{adminKey: []}, {}]
       responses:
         "200":
@@ -3353,8 +3358,8 @@ paths:
       x-permission: administer server
       summary: Delete an unassigned role
       description: >-
-        Deleting the rules of the `anonymous` role restores almost all permissions for unauthenticated clients, so it
-        requires full administrator permissions.
+        Deleting the role `anonymous` removes its rules, so that clients without credentials are denied on the client
+        port.
       parameters:
         - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The role name}
       security: [{adminKey: []}, {}]

@@ -1,6 +1,5 @@
 // Application shell: navigation, search, cluster health and toasts.
 import { html, render, useEffect, useState } from '../vendor/ui.js';
-import { OpenPortWarning } from './access/client-port.js';
 import { Account } from './components/account.js';
 import { AdminKeyPrompt } from './components/admin-key-prompt.js';
 import { HealthBadge } from './components/health-badge.js';
@@ -69,7 +68,6 @@ function App() {
     </main>
     ${/* at the bottom, to avoid a layout shift under the pointer */
       level === 'bad' ? html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>` : html`<${OutdatedWarning} foot />`}
-    ${page === 'home' && html`<${OpenPortWarning} />`}
     <div class="toasts" role="status" aria-live="polite">
       ${toasts.value.map(x => html`<div key=${x.id} class="toast ${x.kind}"><${Icon} name=${x.kind === 'bad' ? 'error' : 'check'} />${x.text}</div>`)}
     </div>

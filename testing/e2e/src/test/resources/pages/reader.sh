@@ -32,7 +32,7 @@ latchkey() {
     "diff "*) command latchkey "$@" || [ $? = 1 ] ;; # 1: the sources differ
     "access status "*) command latchkey "$@" || [ $? = 8 ] ;; # 8: anonymous access is allowed
     "rollout status "*) command latchkey "$@" || [ $? = 10 ] ;; # without instances, it pauses
-    "rm "* | "access close "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
+    "rm "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
     "watch "* | *" --watch "*) command latchkey "$@" & ;;
     "sync "*"--once "*) command latchkey "$@" ;;
     "sync "*) command latchkey "$@" & ;;

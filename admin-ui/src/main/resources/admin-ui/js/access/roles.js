@@ -26,13 +26,13 @@ export function RolesPanel({ roles, onChanged }) {
   const done = () => { close(); onChanged(); };
   const remove = async () => {
     await api.removeRole(dialog?.role.name);
-    toast(t(dialog?.kind === 'reset' ? 'roles.kept' : 'roles.removed', { name: dialog?.role.name }));
+    toast(t('roles.removed', { name: dialog?.role.name }));
   };
   const row = role => ({ key: role.name, cells: [
     html`<span class="whole">${role.name}</span>`, ...AREAS.map(area => html`<${PermissionCell} area=${area} rules=${role.rules} />`),
     role.builtIn ? html`<span class="quiet">${t('roles.fixed')}</span>` : html`<div class="row-actions">
       <${RowAction} name="edit" of=${role.name} onClick=${() => setDialog({ kind: 'edit', role })} />
-      <${RowAction} name=${role.name === ANONYMOUS ? 'reset' : 'remove'} of=${role.name} danger onClick=${() => setDialog({ kind: role.name === ANONYMOUS ? 'reset' : 'remove', role })} /></div>`,
+      ${role.name !== ANONYMOUS && html`<${RowAction} name="remove" of=${role.name} danger onClick=${() => setDialog({ kind: 'remove', role })} />`}</div>`,
   ] });
   return html`
     <div class="heading"><h2>${t('access.roles')}</h2>
@@ -42,9 +42,7 @@ export function RolesPanel({ roles, onChanged }) {
     <p class="quiet">${t('roles.anonymous')}</p>
     ${dialog?.kind === 'edit' && html`<${RoleDialog} role=${dialog.role} names=${roles.map(x => x.name)} onClose=${close} onDone=${done} />`}
     ${dialog?.kind === 'remove' && html`<${ConfirmDialog} title=${t('roles.remove', { name: dialog.role.name })} danger
-      text=${t('roles.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done} />`}
-    ${dialog?.kind === 'reset' && html`<${ConfirmDialog} title=${t('roles.reset')} text=${t('roles.reset.text')} go=${t('access.reset')}
-      act=${remove} onClose=${done} />`}`;
+      text=${t('roles.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done} />`}`;
 }
 
 function RoleDialog({ role, names, onClose, onDone }) {

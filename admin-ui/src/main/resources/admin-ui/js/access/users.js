@@ -21,7 +21,7 @@ export function UsersPanel({ roles }) {
   const close = () => setDialog(null);
   const done = () => { close(); refresh(); };
   const remove = async event => {
-    await api.removeUser(dialog?.user.name);
+    await api.removeUser(dialog?.user.name, revokesTokens(event.target));
     await abortRolloutsIfRequested(event.target, dialog?.user);
     toast(t('users.removed', { name: dialog?.user.name }));
   };
@@ -41,16 +41,24 @@ export function UsersPanel({ roles }) {
     ${answer && html`<${AccessTable} title=${t('access.users')} columns=${['user', 'roles', 'state', '']} rows=${answer.users.map(row)} />`}
     ${dialog?.kind === 'edit' && html`<${UserDialog} user=${dialog.user} names=${(answer?.users ?? []).map(x => x.name)} roles=${roles}
       onClose=${close} onDone=${done} />`}
-    ${dialog?.kind === 'signout' && html`<${SignOutDialog} user=${dialog.user} onClose=${close} onDone=${done} />`}
+    ${dialog?.kind === 'signout' && html`<${SignOutDialog} user=${dialog.user} all=${answer?.users ?? []} onClose=${close} onDone=${done} />`}
     ${dialog?.kind === 'remove' && html`<${ConfirmDialog} title=${t('users.remove', { name: dialog.user.name })} danger
-      text=${t('users.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done}><${UserRollouts} user=${dialog.user} /></${ConfirmDialog}>`}`;
+      text=${t('users.remove.text')} go=${t('access.remove')} act=${remove} onClose=${done}><${CreatedTokens} tokens=${dialog.user.tokens} /><${UserRollouts} user=${dialog.user} /></${ConfirmDialog}>`}`;
 }
 
+/** Lists the application tokens that a user created, and requires a decision about them. */
+const CreatedTokens = ({ tokens }) => tokens.length > 0 && html`<p>${t('users.tokens', { names: tokens.map(token => token.name).join(', ') })}</p>
+  ${['revoke', 'keep'].map(choice => html`<label><input name="tokens" type="radio" value=${choice} required /> ${t(`users.tokens.${choice}`)}</label>`)}`;
+
+/** Returns undefined if the form listed no tokens, so that the server rejects the request if one was created since. */
+const revokesTokens = form => form.elements.tokens && form.elements.tokens.value === 'revoke';
+
 /** Ends all sessions of a user and of the linked accounts. */
-function SignOutDialog({ user, onClose, onDone }) {
+function SignOutDialog({ user, all, onClose, onDone }) {
+  const tokens = all.filter(one => [user.name, ...user.samePerson].includes(one.name)).flatMap(one => one.tokens);
   const { submit, busy, error } = useSubmit(async event => {
-    const { tokens, disable } = event.target.elements;
-    const { users } = await api.signOutUser(user.name, { withTokens: tokens.checked, disable: disable.checked });
+    const { disable } = event.target.elements;
+    const { users } = await api.signOutUser(user.name, { withTokens: revokesTokens(event.target), disable: disable.checked });
     await abortRolloutsIfRequested(event.target, user);
     toast(t('users.signedout', { names: users.map(x => x.name).join(', ') }));
   }, onDone);
@@ -58,7 +66,7 @@ function SignOutDialog({ user, onClose, onDone }) {
     <form onSubmit=${submit}>
       <p>${t('users.signout.text')}</p>
       <label><input name="disable" type="checkbox" /> ${t('users.signout.disable')}</label>
-      <label><input name="tokens" type="checkbox" /> ${t('users.signout.tokens')}</label>
+      <${CreatedTokens} tokens=${tokens} />
       <${UserRollouts} user=${user} />
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">

@@ -14,8 +14,9 @@ const inAccess = (kind, name) => `/access/${kind}/${encodeURIComponent(name)}`;
 
 export const users = () => call('GET', '/access/users');
 export const putUser = (name, user) => callAsAdmin('PUT', inAccess('users', name), json(user));
-export const removeUser = name => call('DELETE', inAccess('users', name));
-/** @param {string} name @param {{withTokens: boolean, disable: boolean}} more */
+/** @param {string} name @param {boolean} [withTokens] whether to revoke the user's application tokens; required if there are any */
+export const removeUser = (name, withTokens) => call('DELETE', inAccess('users', name) + (withTokens === undefined ? '' : `?withTokens=${withTokens}`));
+/** @param {string} name @param {{withTokens?: boolean, disable: boolean}} more */
 export const signOutUser = (name, more) => call('POST', `${inAccess('users', name)}/sign-out`, json(more));
 export const roles = () => call('GET', '/access/roles');
 /** @param {string} name @param {string[]} rules @param {number} [version] expected version of the role; 0 if it must not exist */

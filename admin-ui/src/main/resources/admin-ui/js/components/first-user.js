@@ -5,8 +5,8 @@ import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { me, signIn } from '../identity.js';
 import { link } from '../state.js';
+import { ClientsWarning } from './clients-warning.js';
 import { Dialog } from './dialog.js';
-import { HttpClientsWarning } from './http-clients-warning.js';
 import { confirmedPassword, NewPasswordFields } from './password-fields.js';
 
 /** Shown while no users exist. */
@@ -34,7 +34,7 @@ function FirstUserDialog({ onClose }) {
       <label class="field"><span>${t('signin.name')}</span>
         <input name="user" required maxlength="100" autocomplete="username" autocapitalize="none" spellcheck=${false} /></label>
       <${NewPasswordFields} />
-      <${HttpClientsWarning} />
+      <${ClientsWarning} />
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>${t('cancel')}</button>

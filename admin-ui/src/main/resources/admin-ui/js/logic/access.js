@@ -50,11 +50,8 @@ export const recordTargets = record => record.keys?.map(key => record.target + k
 /** The role of unauthenticated clients on the client port. */
 export const ANONYMOUS = 'anonymous';
 
-/** Unassigned role that stores the anonymous rules while authentication is required. */
-export const WHEN_OPEN = 'anonymous-when-open';
-
 /** Roles that can be assigned to users and tokens. @param {{name: string}[]} roles */
-export const assignableRoles = roles => roles.map(role => role.name).filter(name => ![ANONYMOUS, WHEN_OPEN].includes(name));
+export const assignableRoles = roles => roles.map(role => role.name).filter(name => name !== ANONYMOUS);
 
 /** The built-in role that can edit one namespace. @param {string} namespace */
 export const editorRole = namespace => `editor:${namespace}`;
@@ -66,23 +63,8 @@ export const editorRole = namespace => `editor:${namespace}`;
 export const applicationRoles = (namespaces, anyLock, scope) =>
   [...namespaces.map(name => `${anyLock ? 'service' : 'reader'}:${name}`), ...(scope ? [`scope:${scope}`] : [])];
 
-const DEFAULT_ANONYMOUS_RULES = ['read config:', 'write config:', 'read lock:', 'lock lock:', 'read path:/', 'write path:/'];
-
-/** @param {string[]} rules */
-export const areDefaultAnonymousRules = rules => rules.join('\n') === DEFAULT_ANONYMOUS_RULES.join('\n');
-
-/**
- * Describes anonymous access. `wide`: write access to all configuration or all znodes. `kept`: the saved rules. `version`: the anonymous
- * role's version.
- * @param {{name: string, rules: string[], version?: number}[]} roles
- */
-export function clientPortState(roles) {
-  const of = (/** @type {string} */ name) => roles.find(role => role.name === name)?.rules ?? [];
-  const rules = of(ANONYMOUS);
-  return {
-    rules, version: roles.find(role => role.name === ANONYMOUS)?.version, kept: of(WHEN_OPEN), open: rules.length > 0, wide: rules.some(rule => ['write config:', 'write path:/'].includes(rule)),
-  };
-}
+/** Returns what clients without credentials may do on the client port. @param {{name: string, rules: string[]}[]} roles */
+export const anonymousRules = roles => roles.find(role => role.name === ANONYMOUS)?.rules ?? [];
 
 /** Permission areas and their resource prefixes. @type {[area: string, starts: string[]][]} */
 const AREAS = [['config', ['config:']], ['locks', ['lock:', 'election:']], ['tree', ['path:']], ['cluster', ['server']]];

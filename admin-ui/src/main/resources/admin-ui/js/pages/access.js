@@ -1,7 +1,6 @@
 // The Access page: users, roles, tokens and the audit log. Non-administrators see only their own tokens.
 import { html } from '../../vendor/ui.js';
 import { AuditLog } from '../access/audit-log.js';
-import { ClientPortPanel } from '../access/client-port.js';
 import { PermissionCheck } from '../access/permission-check.js';
 import { RolesPanel } from '../access/roles.js';
 import { TokensPanel } from '../access/tokens.js';
@@ -13,7 +12,7 @@ import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { me } from '../identity.js';
-import { assignableRoles } from '../logic/access.js';
+import { anonymousRules, assignableRoles } from '../logic/access.js';
 import { link, route } from '../state.js';
 
 const PARTS = ['users', 'roles', 'tokens', 'why', 'audit'];
@@ -29,10 +28,11 @@ function ForAdministrators() {
   if (!answer) return html`<${PagePlaceholder} title=${t('nav.access')} error=${error} />`;
   const part = PARTS.find(x => x === route.value.rest[0]) ?? 'users';
   const names = assignableRoles(answer.roles);
+  const open = anonymousRules(answer.roles);
   return html`<div class="page">
     <h1>${t('nav.access')}</h1>
     <${Parts} shown=${part} />
-    <${ClientPortPanel} roles=${answer.roles} brief=${part !== 'users'} onChanged=${refresh} />
+    ${open.length > 0 && html`<div class="banner warn" id="client-port" role="status">${t('port.open', { rules: open.join(', ') })}</div>`}
     <section class="panel part">
       ${part === 'users' && html`<${UsersPanel} roles=${names} />`}
       ${part === 'roles' && html`<${RolesPanel} roles=${answer.roles} onChanged=${refresh} />`}

@@ -29,19 +29,20 @@ record AdminApi(String httpUrl, HttpClient client) {
 
     /**
      * Enables authorization by creating a user. This tool's ZooKeeper clients do not authenticate, so they get the
-     * {@code anonymous} role, which allows everything.
+     * {@code anonymous} role. Its rule {@code read server} is for {@code srvr}.
      */
     void createFirstUser() throws IOException, InterruptedException {
         send("PUT", "access/users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
-        send("PUT", "access/roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
+        send("PUT", "access/roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\", \"read server\"]}");
     }
 
-    /** Returns an access token that may write one namespace, and acquire the locks under its name. */
+    /** Returns an access token that may write one namespace, acquire the locks under its name, and use other znodes. */
     String createToken(String namespace) throws IOException, InterruptedException {
         send(
                 "PUT",
                 "access/roles/bench",
-                "{\"rules\": [\"read %1$s/\", \"write %1$s/\", \"lock %1$s/\"]}".formatted(namespace));
+                "{\"rules\": [\"read %1$s/\", \"write %1$s/\", \"lock %1$s/\", \"read path:/\", \"write path:/\"]}"
+                        .formatted(namespace));
         String created = send("POST", "access/tokens", "{\"name\": \"bench\", \"roles\": [\"bench\"]}");
         return new JsonObject(created).getString("token");
     }

@@ -60,8 +60,6 @@ class CommandVersionChecksTest {
             tokens end-overlap: none, since it applies to all previous secrets
             tokens revoke: none, since it applies to all secrets of the token
             tokens rotate: none, since the secret of a concurrent rotation gets the overlap too
-            access close: none, since the port is to be shut whatever it allows
-            access open: none, since it says what it will allow
             memory clear: none, since it applies to all locks under a prefix
             memory free: none, since it purges history only
             members add: none, since it changes only those that it names

@@ -281,8 +281,13 @@ final class NodeComponentFactory {
     ClientAuthPolicy signIn(PasswordChecker passwords) {
         return new ClientAuthPolicy(
                 passwords,
-                settings.get(Settings.CLIENT_SIGN_IN_REQUIRED),
+                signInRequired(),
+                new ExposedPorts(config).clientPort() != null,
                 config.protection().sasl());
+    }
+
+    boolean signInRequired() {
+        return Boolean.TRUE.equals(settings.find(Settings.CLIENT_SIGN_IN_REQUIRED));
     }
 
     /** Returns the line to log once all ports are open. */

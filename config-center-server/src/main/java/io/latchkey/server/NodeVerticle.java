@@ -160,7 +160,10 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(this::startPeers)
                 .compose(this::bootstrapAdmin)
                 .compose(this::startClients)
-                .compose(serving -> startHttp(serving).onSuccess(ignored -> startBackgroundTasks(serving)))
+                .compose(serving -> startHttp(serving)
+                        .compose(ignored ->
+                                new ExposedPorts(config).requireUser(context, serving, engineFailure.future()))
+                        .onSuccess(ignored -> startBackgroundTasks(serving)))
                 .onSuccess(ignored -> portsOpen = true)
                 .onSuccess(ignored ->
                         log.info("{}", components.summary(clientPort(), clientTlsPort(), httpPort(), adapterPort())))
@@ -336,7 +339,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private ClusterStatus statuses(ZabServer engine) {
-        boolean signInRequired = config.settings().get(Settings.CLIENT_SIGN_IN_REQUIRED);
+        boolean signInRequired = components.signInRequired();
         ClusterStatus created =
                 statuses == null ? new ClusterStatus(engine::status, capacity, features, signInRequired) : statuses;
         statuses = created;
@@ -353,6 +356,7 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private Future<ZabServer> startClients(ZabServer engine) {
+        AnonymousRoleMigration.start(LocalTreeView.attach(context, engine));
         PasswordChecker passwords = passwords();
         String smallHeap = components.requestLimitWarning();
         if (smallHeap != null) {
@@ -454,9 +458,7 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(settings -> HttpApi.start(vertx, settings, dependencies)
                         .onSuccess(api -> http = api)
                         .<Void>mapEmpty()
-                        .recover(this::withoutHttp))
-                .compose(ignored ->
-                        http == null ? Future.succeededFuture() : http.requireUser(context, engineFailure.future()));
+                        .recover(this::withoutHttp));
     }
 
     /** Starts the background tasks, once clients are being served. */

@@ -69,9 +69,9 @@ class AdminBootstrapTest {
             String body = "{\"password\": \"another password\", \"roles\": [\"admin\"]}";
             assertThat(send(nodes, 1, ADMIN, "PUT", "access/users/ann", body).statusCode())
                     .isEqualTo(200);
-            for (String path : List.of("access/users/admin", "access/roles/anonymous")) {
-                assertThat(send(nodes, 1, ann, "DELETE", path, "").statusCode()).isEqualTo(204);
-            }
+            assertThat(send(nodes, 1, ann, "DELETE", "access/users/admin", "").statusCode()).isEqualTo(204);
+            assertThat(send(nodes, 1, ann, "PUT", "access/roles/anonymous", "{\"rules\": [\"write path:/\"]}").statusCode())
+                    .isEqualTo(200);
             nodes.stop(1);
 
             nodes.start(1, data(1), bootstrap(PASSWORD));

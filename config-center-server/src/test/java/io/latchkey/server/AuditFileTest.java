@@ -93,7 +93,7 @@ class AuditFileTest extends AuditTestBase {
     void lines_written_by_an_earlier_release_are_not_repeated() throws Exception {
         nodes.stop(1);
         List<String> earlier = new ArrayList<>();
-        for (JsonObject line : lines(file).subList(0, 3)) {
+        for (JsonObject line : lines(file).subList(0, 4)) {
             line.remove("number");
             earlier.add(line.encode());
         }
@@ -106,7 +106,7 @@ class AuditFileTest extends AuditTestBase {
         List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "the file is complete", () -> Files.readAllLines(file).size() >= trail.size());
-        assertThat(lines(file).subList(3, trail.size())).isEqualTo(trail.subList(3, trail.size()));
+        assertThat(lines(file).subList(4, trail.size())).isEqualTo(trail.subList(4, trail.size()));
     }
 
     @Test
@@ -118,8 +118,8 @@ class AuditFileTest extends AuditTestBase {
         createUser("ben");
         List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
-                "the first record is written", () -> Files.readAllLines(file).size() > before);
-        assertThat(lines(file).subList(before, before + 1)).isEqualTo(trail);
+                "the first records are written", () -> Files.readAllLines(file).size() >= before + trail.size());
+        assertThat(lines(file).subList(before, before + trail.size())).isEqualTo(trail);
     }
 
     /** The backup is from a release without record kinds and numbers. */

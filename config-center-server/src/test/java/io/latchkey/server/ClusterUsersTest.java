@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +75,8 @@ class ClusterUsersTest {
     private static void expectUsers(EmbeddedNodes nodes, int id, String token, String revoked) throws Exception {
         try (ZooKeeper client = nodes.connect(id)) {
             assertThat(trySync(client)).isZero();
-            client.setData("/config/orders/a", new byte[] {1}, -1); // still allowed without authentication
+            assertThatThrownBy(() -> client.setData("/config/orders/a", new byte[] {1}, -1))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
         }
         assertThat(List.of(
                         status(nodes, id, ""),

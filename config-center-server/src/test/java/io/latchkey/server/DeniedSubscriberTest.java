@@ -41,6 +41,10 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
                 .getString("token");
     }
 
+    private void openToAnonymousClients() {
+        admin.ok("PUT", "access/roles/anonymous", "{\"rules\":[\"read shop/\",\"write shop/\"]}");
+    }
+
     private void rule(String rule) {
         admin.ok("PUT", ROLE, "{\"rules\":[\"" + rule + "\"]}");
     }
@@ -163,7 +167,6 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         rule("read shop/db/");
         assertThat(view.ready(Waiting.BOUND).keys()).containsExactly("db/url");
         admin.ok("PUT", "access/roles/anonymous", "{\"rules\":[\"read shop/\"]}");
-        awaitLive(view, VALUES);
         awaitLive(anonymous, VALUES);
     }
 
@@ -191,7 +194,7 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
 
     @Test
     void acl_that_hides_a_key_with_a_gray_deletion_changes_nothing() throws Exception {
-        admin.ok("DELETE", "access/roles/anonymous", "");
+        openToAnonymousClients();
         ConfigView view = ready();
         startGray(JsonObject.of("key", "limit", "delete", true));
         awaitLive(view, Map.of("db/url", "prod"));
@@ -261,7 +264,7 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
 
     @Test
     void acl_that_hides_a_held_key_makes_the_view_stale() throws Exception {
-        admin.ok("DELETE", "access/roles/anonymous", "");
+        openToAnonymousClients();
         ConfigView view = ready();
         setAcl("limit", ZooDefs.Perms.ADMIN);
         awaitStale(view, DENIED);

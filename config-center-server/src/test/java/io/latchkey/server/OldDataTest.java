@@ -154,6 +154,8 @@ class OldDataTest {
                 List<Object> retained =
                         auditRecords(actual).limit(recorded.size()).toList();
                 compare("audit", new JsonArray(recorded), new JsonArray(retained));
+            } else if (response.getKey().equals("access/roles")) {
+                compare("roles", ownRoles(response.getValue()), ownRoles(actual));
             } else {
                 compare(response.getKey(), response.getValue(), actual);
             }
@@ -170,6 +172,14 @@ class OldDataTest {
                         user.getValue(),
                         get("access/me", credentials.getJsonObject(user.getKey()))));
         return differences.stream().filter(NOT_STORED.asPredicate().negate());
+    }
+
+    /** Omits the built-in roles, which are not stored. */
+    private static JsonArray ownRoles(Object response) {
+        return new JsonArray(((JsonObject) response)
+                .getJsonArray("roles").stream()
+                        .filter(role -> !((JsonObject) role).getBoolean("builtIn"))
+                        .toList());
     }
 
     /** Returns the records oldest first, without those of the backup, which cannot contain its own. */

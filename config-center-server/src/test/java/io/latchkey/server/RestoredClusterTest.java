@@ -57,6 +57,7 @@ class RestoredClusterTest {
             EmbeddedNodes.create(client, "/app");
             client.create("/app/me", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             sendAsAdmin(http, "PUT", "users/ann", "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
+            sendAsAdmin(http, "PUT", "roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
             token = new JsonObject(sendAsAdmin(http, "POST", "tokens", "{\"name\": \"a\", \"roles\": [\"viewer\"]}"));
             assertThat(download(http, file).statusCode()).isEqualTo(200);
             sendAsAdmin(http, "DELETE", "tokens/" + token.getString("id"), "");

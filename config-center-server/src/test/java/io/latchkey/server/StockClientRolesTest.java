@@ -152,7 +152,7 @@ class StockClientRolesTest {
         assertThat(Files.getPosixFilePermissions(audit)).isSubsetOf(PosixFilePermissions.fromString("rw-r-----"));
         EmbeddedNodes.until(
                 "all startup records are written",
-                () -> Files.readAllLines(audit).size() >= 3);
+                () -> Files.readAllLines(audit).size() >= 4);
         assertThat(Files.readAllLines(audit)).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
     }
 
@@ -182,6 +182,7 @@ class StockClientRolesTest {
     @Test
     @Tag("access-30")
     void x509_acl_matches_a_stock_clients_certificate() throws Exception {
+        put("roles/anonymous", new JsonObject().put("rules", List.of("read path:/", "write path:/")));
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
@@ -235,6 +236,6 @@ class StockClientRolesTest {
                 () -> Files.exists(file) && Files.readString(file).contains("\"user ben\""));
         assertThat(Files.readAllLines(file))
                 .extracting(line -> new JsonObject(line).getString("target"))
-                .containsExactly("user ann", "role locker", "user ben");
+                .containsExactly("user ann", "role anonymous", "role locker", "user ben");
     }
 }

@@ -54,7 +54,7 @@ public final class RolesCommand extends CommandGroup {
                 "  latchkey roles set locker \"lock orders/\" \"read orders/\"",
                 "  latchkey roles set candidate \"lock election:scheduler\"",
                 "  latchkey roles set app \"write path:/app\"",
-                "  latchkey roles set anonymous --no-rules  deny everything to unauthenticated clients"
+                "  latchkey roles set anonymous \"read orders/\"    for clients without credentials on the client port"
             })
     static final class SetRole extends AdminCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Role name.")
@@ -83,7 +83,10 @@ public final class RolesCommand extends CommandGroup {
     @Command(
             name = "remove",
             description = "Delete a role that is not assigned to any user or token.",
-            footer = "  latchkey roles remove orders-team")
+            footer = {
+                "  latchkey roles remove orders-team",
+                "  latchkey roles remove anonymous        deny everything to clients without credentials"
+            })
     static final class RemoveRole extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Role name.")
         private String name = "";

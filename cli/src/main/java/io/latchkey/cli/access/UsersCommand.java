@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "users",
         description = {
             "Manage users and service accounts.",
-            "Creating the first user enables authentication, and that user must be an administrator. Create it"
+            "Creating the first user enables authentication on all ports, and that user must be an administrator. Create it"
                     + " on a server's machine, as root or as the server's user, so that the command can read the"
                     + " admin key."
         },
@@ -51,6 +51,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class UsersCommand extends CommandGroup {
     private static final String WITH_TOKENS = "Also revoke the access tokens that the user created for applications.";
+    private static final String KEEP_TOKENS = "Keep the access tokens that the user created for applications.";
     private static final int TOKENS_SHOWN = 10;
 
     private static final String NO_USERS =
@@ -70,6 +71,14 @@ public final class UsersCommand extends CommandGroup {
     private abstract static class UserCommand extends AdminCommand {
         void post(String path, Object body) throws InterruptedException {
             send("POST", path, body);
+        }
+
+        /** Returns whether to revoke the user's tokens, or nothing if the server must ask. */
+        Optional<Boolean> revokesTokens(boolean revoke, boolean keep) {
+            if (revoke && keep) {
+                throw usageError("--with-tokens and --keep-tokens cannot be combined");
+            }
+            return revoke || keep ? Optional.of(revoke) : Optional.empty();
         }
 
         UserCommand() {
@@ -97,8 +106,8 @@ public final class UsersCommand extends CommandGroup {
                 hideParamSyntax = true,
                 paramLabel = "ROLE[,ROLE...]",
                 description =
-                        "Role to assign: viewer, editor, publisher, service, admin, a namespace role such as editor:orders,"
-                                + " or a custom role ('latchkey roles list'). Repeatable.")
+                        "Role to assign: viewer, editor, publisher, service, backup, monitoring, admin, a namespace role"
+                                + " such as editor:orders, or a custom role ('latchkey roles list'). Repeatable.")
         private List<String> roles = List.of();
 
         @Option(
@@ -111,6 +120,9 @@ public final class UsersCommand extends CommandGroup {
         @Mixin
         private final NewPassword password = new NewPassword();
 
+        @Mixin
+        private final ConfirmationOption confirmation = new ConfirmationOption();
+
         @Override
         protected CommandResult execute() throws InterruptedException {
             if (withoutPassword && password.given()) {
@@ -120,11 +132,25 @@ public final class UsersCommand extends CommandGroup {
             if (withoutPassword && before.path("users").isEmpty()) {
                 throw usageError("the first user must have a password, in order to create other users");
             }
-            AnonymousAccessPolicy port = AnonymousAccessPolicy.of(queryNode(ROLES));
             if (!findUser(name, before).isMissingNode()) {
                 throw new CliException(
                         ExitCode.CONFLICT,
                         "user " + name + " already exists; to change it, run: latchkey users set " + name);
+            }
+            boolean first = before.path("users").isEmpty();
+            long denied = first && AnonymousClients.rules(queryNode(ROLES)).isEmpty()
+                    ? queryNode("/sessions").path("total").asLong()
+                    : 0;
+            String denial = "the first user enables authentication on all ports, which denies the requests of "
+                    + denied + " existing " + (denied == 1 ? "session" : "sessions")
+                    + " ('latchkey access status'). To keep serving unauthenticated clients on the client port, first"
+                    + " run: latchkey roles set anonymous RULE...";
+            if (confirmation.dryRun()) {
+                printNote("dry run; this would create user " + name + (denied > 0 ? "; " + denial : ""));
+                return CommandResult.NONE;
+            } else if (denied > 0) {
+                printNote(denial);
+                confirmation.require(this, "create user " + name + " and deny unauthenticated clients?");
             }
             Map<String, Object> body = new TreeMap<>(Map.of("roles", roles));
             ScopeRoleWarning.of(roles).ifPresent(this::printNote);
@@ -134,12 +160,10 @@ public final class UsersCommand extends CommandGroup {
             JsonNode created = send("PUT", USERS + "/" + KeyName.encode(name), body);
             CommandResult answer = new CommandResult(
                     created, "created user " + name + " with roles: " + Table.joined(created.path("roles")));
-            if (before.path("users").isEmpty()) {
-                answer = answer.withNote(
-                        "the admin UI, HTTP API and CLI now require authentication; sign in with: latchkey login --api "
-                                + node());
-            }
-            return port.isWideOpen() ? answer.withNote(port.warning(node())) : answer;
+            return first
+                    ? answer.withNote(
+                            "authentication is now enabled on all ports; sign in with: latchkey login --api " + node())
+                    : answer;
         }
     }
 
@@ -180,11 +204,12 @@ public final class UsersCommand extends CommandGroup {
     @Command(
             name = "remove",
             description =
-                    "Delete a user and end their logins.%nAccess tokens that the user created for applications stay"
-                            + " valid and are listed, unless you add --with-tokens.",
+                    "Delete a user and end their logins.%nIf the user created access tokens for applications, you must"
+                            + " add --with-tokens or --keep-tokens.",
             footer = {
                 "  latchkey users remove ben",
-                "  latchkey users remove ben --with-tokens   also revoke the tokens that ben created"
+                "  latchkey users remove ben --with-tokens   also revoke the tokens that ben created",
+                "  latchkey users remove ben --keep-tokens   the applications keep working"
             })
     static final class RemoveUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
@@ -193,13 +218,19 @@ public final class UsersCommand extends CommandGroup {
         @Option(names = "--with-tokens", description = WITH_TOKENS)
         private boolean withTokens;
 
+        @Option(names = "--keep-tokens", description = KEEP_TOKENS)
+        private boolean keepTokens;
+
         @Mixin
         private final UserRolloutsOption rollouts = new UserRolloutsOption();
 
         @Override
         protected CommandResult execute() throws InterruptedException {
+            String query = revokesTokens(withTokens, keepTokens)
+                    .map(revoke -> "?withTokens=" + revoke)
+                    .orElse("");
             JsonNode before = findUser(name, queryNode(USERS));
-            send("DELETE", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), null);
+            send("DELETE", USERS + "/" + KeyName.encode(name) + query, null);
             CommandResult done =
                     new CommandResult(null, "removed " + name).withNote(rollouts.apply(before, this::post));
             return withTokens ? done : done.withNote(remainingTokensNote(before));
@@ -313,8 +344,8 @@ public final class UsersCommand extends CommandGroup {
             description = {
                 "Sign a user out everywhere.%nImmediately ends browser logins, CLI logins, personal tokens, and"
                         + " client sessions with their locks, for all linked accounts of the person.",
-                "The user can sign in again unless you add --disable. Access tokens that the user created for"
-                        + " applications stay valid and are listed, unless you add --with-tokens."
+                "The user can sign in again unless you add --disable. If the user created access tokens for"
+                        + " applications, --disable requires --with-tokens or --keep-tokens."
             },
             footer = {
                 "  latchkey users sign-out ann                            after losing a laptop",
@@ -331,6 +362,9 @@ public final class UsersCommand extends CommandGroup {
         @Option(names = "--with-tokens", description = WITH_TOKENS)
         private boolean withTokens;
 
+        @Option(names = "--keep-tokens", description = KEEP_TOKENS)
+        private boolean keepTokens;
+
         @Mixin
         private final ConfirmationOption confirmation = new ConfirmationOption();
 
@@ -339,6 +373,8 @@ public final class UsersCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
+            Map<String, Object> body = new TreeMap<>(Map.of("disable", disable));
+            revokesTokens(withTokens, keepTokens).ifPresent(revoke -> body.put("withTokens", revoke));
             JsonNode before = queryNode(USERS);
             String others = Table.joined(findUser(name, before).path("samePerson"));
             if (confirmation.dryRun()) {
@@ -354,10 +390,7 @@ public final class UsersCommand extends CommandGroup {
                         "sign out " + name + " and the linked accounts " + others
                                 + "? If they belong to different people, cancel and remove the link by linking the user to itself: latchkey users set NAME --same-as NAME.");
             }
-            JsonNode answer = send(
-                    "POST",
-                    USERS + "/" + KeyName.encode(name) + "/sign-out",
-                    Map.of("disable", disable, "withTokens", withTokens));
+            JsonNode answer = send("POST", USERS + "/" + KeyName.encode(name) + "/sign-out", body);
             String names = String.join(" and ", Table.texts(answer.path("users"), "name"));
             CommandResult done = new CommandResult(answer, "signed out " + names + (disable ? ", now disabled" : ""));
             for (JsonNode user : answer.path("users")) {

@@ -52,11 +52,12 @@ class SignInRequiredStatusTest {
             };
             CliRun added = CliRun.of(add);
             assertThat(added.exitCode()).as(added.err()).isZero();
+            CliRun.of("roles", "set", "anonymous", "read public/", "--admin-key-file", key, "--api", api);
             String[] status = {"access", "status", "--admin-key-file", key, "--api", api};
 
             CliRun closed = CliRun.of(status);
             assertThat(closed.exitCode()).as(closed.err()).isZero();
-            assertThat(closed.out()).contains("the client port requires authentication", "every authenticated client");
+            assertThat(closed.out()).contains("the client port requires authentication");
 
             cluster.stop(3);
             Waiting.until("the stopped server is listed", () -> {

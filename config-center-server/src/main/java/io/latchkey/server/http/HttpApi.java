@@ -20,7 +20,6 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
-import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authn.PasswordChecker;
@@ -30,7 +29,6 @@ import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -134,35 +132,6 @@ public final class HttpApi {
             }
             return Buffer.buffer(in.readAllBytes());
         }
-    }
-
-    /**
-     * Fails if other hosts can reach the port and the cluster has no users, in which case no client could use it. A
-     * server without users may have to wait for a leader to find out. Its port already serves diagnostics.
-     *
-     * @param context the calling event loop
-     * @param engineFailure ends the wait
-     */
-    public Future<Void> requireUser(Context context, Future<Throwable> engineFailure) {
-        String address = shared.config().address();
-        if (PeerAddress.isLoopback(address)) {
-            return Future.succeededFuture();
-        }
-        Promise<Void> result = Promise.promise();
-        LocalTreeView view = LocalTreeView.attach(context, shared.dependencies().engine());
-        view.addListener(batch -> {
-            if (!AccessStore.read(view.tree()).isOpen()) {
-                result.tryComplete();
-            } else if (view.state().serving()) {
-                result.tryFail(
-                        new IOException(
-                                "http.address " + address
-                                        + " is reachable from other hosts, but no user exists. Set bootstrap.adminPasswordFile, or start with"
-                                        + " http.address: 127.0.0.1, create the first user (latchkey users add NAME --role admin), and restart"));
-            }
-        });
-        engineFailure.onSuccess(result::tryFail);
-        return view.onThisLoop(result.future()).onComplete(done -> view.detach());
     }
 
     /** Returns the bound port. */

@@ -121,10 +121,12 @@ public final class Settings {
             SettingType.intRange(0, 1_000_000),
             "0",
             "maximum average rate of new connections per second; 0 for unlimited");
-    public static final Setting<Boolean> CLIENT_SIGN_IN_REQUIRED = flag(
+    public static final Setting<Boolean> CLIENT_SIGN_IN_REQUIRED = setting(
             "client.signInRequired",
-            false,
-            "reject unauthenticated clients; check the session list for such clients first");
+            SettingType.flag(),
+            "for a cluster without users: false serves every client, and true only SASL accounts and the super user;"
+                    + " if unset, the client ports must be on loopback. Once a user exists, the role anonymous decides,"
+                    + " but true still rejects unauthenticated clients");
     public static final Setting<Path> CLIENT_JAAS_FILE = path(
             "client.jaasFile",
             "ZooKeeper JAAS file whose users (user_bob=...) authenticate with SASL for ACLs; read at startup");
@@ -321,8 +323,8 @@ public final class Settings {
 
     public static final Setting<Path> BOOTSTRAP_ADMIN_PASSWORD_FILE = path(
             "bootstrap.adminPasswordFile",
-            "file containing the first administrator's password; if no user exists, the server creates this user and"
-                    + " revokes anonymous access before it accepts clients");
+            "file containing the first administrator's password; if no user exists, the server creates this user"
+                    + " before it accepts clients");
     public static final Setting<String> BOOTSTRAP_ADMIN_USER =
             setting("bootstrap.adminUser", SettingType.text(1, 100), "admin", "name of the first administrator");
     public static final Setting<Path> BOOTSTRAP_BACKUP_FILE = path(

@@ -68,6 +68,10 @@ public final class SettingsLoader {
         String text = file == null ? "" : read(file);
         boolean zooKeeper = file != null && isZooKeeper(file, text);
         if (file != null && zooKeeper) {
+            // ZooKeeper serves every client unless the file says otherwise.
+            values.put(
+                    Settings.CLIENT_SIGN_IN_REQUIRED,
+                    new SourcedValue("false", Source.FILE, file.getFileName() + " (ZooKeeper's default)"));
             values.putAll(zooKeeper(file, text, overrides));
         } else {
             SourcedValue maxBuffer = ZooKeeperFlags.ofJavaOptions(environment).maxBuffer(notices);

@@ -53,6 +53,9 @@ final class AuthRequestHandler {
     /** The user whose password was accepted unchecked because no users existed; empty for an access token. */
     private @Nullable String uncheckedUser;
 
+    /** The name in digest credentials that belonged to no user. */
+    private @Nullable String unknownUser;
+
     /** The name under which {@link ZkServer#shares} counts the connection, or null before its first request. */
     private @Nullable String share;
 
@@ -151,12 +154,14 @@ final class AuthRequestHandler {
     }
 
     /**
-     * Makes a client present its credentials again if they were accepted unchecked, and now apply or are required. It
+     * Makes a client present its credentials again if they identified no user, and now apply or are required. It
      * would otherwise remain anonymous for as long as it is connected.
      */
     void recheck(AccessPolicy policy) {
-        if (uncheckedUser != null && (policy.user(uncheckedUser) != null || policy.deniesAnonymous())) {
-            uncheckedUser = null;
+        boolean due = (uncheckedUser != null && (policy.user(uncheckedUser) != null || policy.deniesAnonymous()))
+                || (unknownUser != null && policy.user(unknownUser) != null)
+                || (certificate != null && policy.firstLocalUser(certificate.users()) != null);
+        if (due && authentication == null && connection.isOpen()) {
             connection.closeAfterReplies("authentication has been enabled");
         }
     }
@@ -171,7 +176,7 @@ final class AuthRequestHandler {
 
     /** Returns whether the client must authenticate before sending this request. */
     boolean requiresAuthentication(ClientRequest request) {
-        return loop.server.signIn.required()
+        return (loop.server.signIn.required() || loop.server.signIn.lacksUser(loop.policy()))
                 && !(request instanceof ClientRequest.Ping || request instanceof ClientRequest.CloseSession)
                 && !ClientAuthenticator.isAuthenticated(caller);
     }
@@ -226,6 +231,10 @@ final class AuthRequestHandler {
     private void authenticate(int xid, ClientRequest.Auth auth) {
         ClientAuthenticator signingIn = authenticator();
         boolean counts = signingIn.handles(auth);
+        if (auth.scheme().equals(SchemeAuthenticator.DIGEST)) {
+            String name = userName(auth);
+            unknownUser = loop.policy().user(name) == null ? name : null;
+        }
         String superUser = counts || loop.server.signIn.required()
                 ? SchemeAuthenticator.superUser(auth, loop.server.config)
                 : null;
@@ -264,13 +273,17 @@ final class AuthRequestHandler {
             return null;
         }
         if (own) {
-            String text = new String(auth.credentials(), StandardCharsets.UTF_8);
-            int colon = text.indexOf(':');
-            uncheckedUser =
-                    authentication != null ? null : text.substring(0, colon > ID_BYTES ? 0 : Math.max(0, colon));
+            uncheckedUser = authentication != null ? null : userName(auth);
         }
         Caller named = own ? caller : proved(auth);
         return named == null || authentication == null ? named : authenticatedCaller(named, authentication);
+    }
+
+    /** Returns an empty string if the credentials contain no name that a user could have. */
+    private static String userName(ClientRequest.Auth auth) {
+        String text = new String(auth.credentials(), StandardCharsets.UTF_8);
+        int colon = text.indexOf(':');
+        return text.substring(0, colon > ID_BYTES ? 0 : Math.max(0, colon));
     }
 
     /** Charges the IDs that a client adds beyond the usual few. Returns false if they do not fit. */

@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.monitoring.ClientStats;
+import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.server.zk.authn.ClientAuthenticator;
 import io.latchkey.server.zk.authn.ClientCertificate;
@@ -252,7 +253,16 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         long argument = argumentBytes == 0 ? 0 : frames.peekArgument();
         loop.traffic.received(Integer.BYTES);
         enter(ConnectionPhase.FOUR_LETTER_WORD);
-        Future<String> response = words.execute(word, argument, loop.report());
+        // A server that has not served knows its users only from the journal.
+        Future<?> users = FourLetterWords.isProbe(word)
+                ? Future.succeededFuture()
+                : loop.journal().load();
+        Future<String> response = users.compose(loaded -> {
+            AccessPolicy policy = loop.policy();
+            boolean closed = loop.server.signIn.lacksUser(policy);
+            return words.execute(
+                    word, argument, loop.report(), (verb, target) -> !closed && policy.allowsAnonymous(verb, target));
+        });
         response.onComplete(ignored -> sendWordResponse(response));
     }
 

@@ -102,12 +102,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final List<ZkConnection> touched = new ArrayList<>();
     private final RateLimitedLogger quietLog = new RateLimitedLogger(ZkLoop.class);
     private final Promise<Void> drained = Promise.promise();
-    private AccessPolicy recheckedPolicy = AccessPolicy.OPEN;
     private boolean draining;
     private long ticks;
     private AccessPolicy policy = AccessPolicy.OPEN;
 
-    /** The policy against which the watches were last checked. */
+    /** The policy against which the connections were last checked. */
     private AccessPolicy watchedPolicy = AccessPolicy.OPEN;
 
     private @Nullable DataTree rightsTree;
@@ -476,7 +475,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         if (state.serving()) {
             List.copyOf(readOnly).forEach(connection -> connection.close("a leader is available again"));
         }
-        reconnectAffectedWatchers();
+        reconnectAffectedClients();
         feeds().onCaughtUp(state);
         retryWaiting();
         notifyMembershipWaiters();
@@ -495,17 +494,20 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     /**
      * A watch on an unreadable znode is silent, so a lock waiter would block its queue and a cache would stay outdated.
-     * The protocol has no event for a permission change, but clients read again when they reconnect.
+     * The protocol has no event for a permission change, but clients authenticate and read again when they reconnect.
      */
-    private void reconnectAffectedWatchers() {
+    private void reconnectAffectedClients() {
         AccessPolicy before = watchedPolicy;
         watchedPolicy = access.of(view().tree());
-        if (watchedPolicy == before || watches.isEmpty()) {
+        if (watchedPolicy == before) {
             return;
         }
         for (ZkConnection connection : List.copyOf(bySession.values())) {
+            connection.processor.auth.recheck(watchedPolicy);
             Caller caller = connection.processor.caller();
-            if (!caller.trusted()
+            if (connection.isOpen()
+                    && !watches.isEmpty()
+                    && !caller.trusted()
                     && watchedPolicy.changesClientVisibility(
                             before, ClientPortAuthorizer.identity(caller), watches.pathsOf(connection.processor))) {
                 connection.closeAfterReplies("the permissions for a watched znode have changed");
@@ -557,18 +559,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         endPendingTurns();
         reportHeartbeats();
         view().catchUp();
-        recheckCredentials(policy()); // Also keeps an idle loop from retaining the tree of its last read.
+        policy(); // Keeps an idle loop from retaining the tree of its last read.
         server.unrestoredWatches.removeEndedSessions(view().tree());
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
             flushTokenUsage();
-        }
-    }
-
-    private void recheckCredentials(AccessPolicy policy) {
-        if (policy != recheckedPolicy) {
-            recheckedPolicy = policy;
-            List.copyOf(connections()).forEach(connection -> connection.processor.auth.recheck(policy));
-            endPendingTurns();
         }
     }
 

@@ -7,6 +7,9 @@ import io.latchkey.server.monitoring.ServerMode;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.monitoring.WatchStats;
 import io.latchkey.server.security.account.SessionBinding;
+import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Permission;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.runtime.EngineStatus.Measurements;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
@@ -26,11 +29,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements ZooKeeper's four-letter words in the format that its monitoring tools parse. Words that are not on the
- * whitelist are recognized but rejected.
+ * whitelist are recognized but rejected. A word carries no credentials, so it also needs the permissions of the role
+ * {@code anonymous}, unless it reveals no more than a health probe.
  */
 public final class FourLetterWords {
     /** The whitelist entry that matches all words. */
@@ -49,6 +56,11 @@ public final class FourLetterWords {
 
     /** Sets the trace mask to the following eight bytes. */
     private static final String SET_TRACE_MASK = "stmk";
+
+    private static final Set<String> PROBES = Set.of(HTTP, "ruok", "isro");
+    private static final Set<String> MODIFYING = Set.of(SET_TRACE_MASK, "srst", "crst");
+    /** The words whose output contains znode paths, and therefore key and lock names. */
+    private static final Set<String> WITH_PATHS = Set.of("dump", "wchc", "wchp");
 
     private static final Set<String> KNOWN = Set.of(
             "conf",
@@ -102,11 +114,23 @@ public final class FourLetterWords {
     /**
      * @param word a result of {@link #parseWord}
      * @param argument the word's argument, if it takes one
+     * @param granted tests a permission of clients without credentials
      * @return a future that is already complete, or completes on any thread if other servers or threads are involved
      */
-    public Future<String> execute(String word, long argument, ServerReport report) {
+    public Future<String> execute(
+            String word, long argument, ServerReport report, BiPredicate<Action, Resource> granted) {
         if (!isAllowed(word)) {
             return now(word + " is not executed because it is not in the whitelist.\n");
+        }
+        String missing = requiredPermissions(word)
+                .filter(rule -> !granted.test(rule.verb(), rule.scope()))
+                .map(rule -> "'" + rule + "'")
+                .collect(Collectors.joining(", "));
+        if (!missing.isEmpty()) {
+            return now(
+                    word.equals("srvr")
+                            ? modeOnly(report)
+                            : word + " is not executed because the role anonymous lacks " + missing + ".\n");
         }
         return switch (word) {
             case HTTP -> now(report.settings().getOrDefault(HTTP, "none"));
@@ -123,6 +147,28 @@ public final class FourLetterWords {
                         ? executeWhileServing(word, report)
                         : now(NOT_SERVING + "\n");
         };
+    }
+
+    /** Returns whether the word needs no permission. */
+    public static boolean isProbe(String word) {
+        return PROBES.contains(word);
+    }
+
+    private static Stream<Permission> requiredPermissions(String word) {
+        if (isProbe(word)) {
+            return Stream.empty();
+        } else if (WITH_PATHS.contains(word)) {
+            return Stream.of("read server", "read config:", "read lock:", "read path:/")
+                    .map(Permission::parse);
+        }
+        return Stream.of(new Permission(MODIFYING.contains(word) ? Action.ADMINISTER : Action.READ, Resource.ENSEMBLE));
+    }
+
+    /** Returns the line of {@code srvr} that {@code zkServer.sh status} and similar probes need. */
+    private static String modeOnly(ServerReport report) {
+        return report.state().serving() || report.readOnlyMode()
+                ? "Mode: " + new ServerMode(report).mode() + "\n"
+                : NOT_SERVING + "\n";
     }
 
     private static Future<String> executeWhileServing(String word, ServerReport report) {

@@ -8,6 +8,7 @@ import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Role;
@@ -84,6 +85,8 @@ class AuditWriteRuleTest {
     @Test
     void deleting_the_entry_of_another_session_on_the_client_port_is_recorded() {
         createUser(leader, "ann", Role.ADMIN);
+        Role anonymous = new Role(Role.ANONYMOUS, List.of(Permission.parse("write path:/app")));
+        leader.submit(new Request.Multi(AccessChange.plan(leader.tree(), change -> change.put(anonymous))));
         leader.open(1).open(2).in(1).as(Leader.ANONYMOUS_CALLER).create("/app");
         List<String> names = List.of("lock-0000000001", "latch-0000000002", "lease-0000000003", "instance");
         names.forEach(name -> leader.create("/app/" + name, CreateMode.EPHEMERAL));
@@ -141,8 +144,8 @@ class AuditWriteRuleTest {
         assertThat(all.subList(0, 4))
                 .extracting(record -> record.number() + " " + record.target())
                 .as("evicted records are reported as a gap")
-                .containsExactly("0 audit trail", "1 user ben", "2 user cid", "11 audit trail");
-        assertThat(all.get(3).json().getString("result")).isEqualTo("records 3 to 11 are no longer retained");
+                .containsExactly("1 audit trail", "2 user ben", "3 user cid", "12 audit trail");
+        assertThat(all.get(3).json().getString("result")).isEqualTo("records 4 to 12 are no longer retained");
         assertThat(AuditTrail.after(busy.tree(), AuditPosition.of(all.get(all.size() - 3)), Integer.MAX_VALUE))
                 .isEqualTo(all.subList(all.size() - 2, all.size()));
     }

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -82,6 +83,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
         put("/api/v1/namespaces/hidden-namespace/keys/x", new JsonObject(), admin);
         put("/api/v1/namespaces/hidden-namespace/settings", new JsonObject(), admin);
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {})) {
+            client.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
             client.create("/hidden-znode", null, Ids.OPEN_ACL_UNSAFE, org.apache.zookeeper.CreateMode.EPHEMERAL);
             client.exists("/hidden-watched", true);
             for (String command : List.of("dump", "watches", "wchc", "watches_by_path", "wchp")) {
@@ -146,14 +148,12 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     void server_administrator_cannot_widen_the_anonymous_role() {
         String ops = createUserWithRules("ops", "administer server");
         put(ANONYMOUS, rules("read path:/app"), admin);
-        HttpResponse<String> rejected = delete(ANONYMOUS, ops);
-        assertProblem(rejected, 403, "not-allowed", "role anonymous", "role admin");
         assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
         assertThat(get(ROLES, admin).body()).contains("read path:/app");
         assertThat(put(ANONYMOUS, rules(), ops).statusCode())
                 .as("narrowing the role is allowed")
                 .isEqualTo(200);
-        assertThat(delete(ANONYMOUS, admin).statusCode()).isEqualTo(204);
+        assertThat(delete(ANONYMOUS, ops).statusCode()).isEqualTo(204);
     }
 
     @Test

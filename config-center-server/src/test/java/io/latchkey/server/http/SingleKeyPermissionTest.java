@@ -82,6 +82,7 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
         fill();
         String reader = createUserWithRules("reads-one", "read orders/pool.max");
         ClientOptions options = ClientOptions.builder("127.0.0.1:" + server.clientPort())
+                .credentials("ann", PASSWORD)
                 .application(WORD)
                 .label("zone", WORD)
                 .build();

@@ -140,8 +140,8 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * Creates a user, or replaces the password and roles of an existing one. Once a user exists, the HTTP API requires
-     * authentication. Unauthenticated clients on the client port have the role {@code anonymous}; see {@link #setRole}.
+     * Creates a user, or replaces the password and roles of an existing one. Once a user exists, all ports require
+     * authentication; see {@link #setRole} for exceptions.
      *
      * @param password at least 8 characters
      * @param roles for example {@code service} for an application
@@ -156,7 +156,7 @@ public final class LatchkeyServer implements AutoCloseable {
 
     /**
      * Creates an access token with the given roles, for {@code ClientOptions.Builder.token}. Like the first user, it
-     * makes the HTTP API require authentication.
+     * makes all ports require authentication.
      *
      * @throws IllegalArgumentException if the server rejects the request
      */
@@ -165,8 +165,8 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * Sets the rules of a role, such as {@code read orders/}. A role without rules grants nothing, so {@code
-     * setRole("anonymous")} denies access to unauthenticated clients.
+     * Sets the rules of a role, such as {@code read orders/}. The rules of {@code anonymous} apply to clients without
+     * credentials on the client port.
      *
      * @throws IllegalArgumentException if the server rejects the request
      */

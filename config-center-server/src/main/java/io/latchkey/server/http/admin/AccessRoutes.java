@@ -201,10 +201,13 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
     private void removeUser(ApiRequest request) {
         String name = name(request, "user");
         boolean withTokens = request.isTrue(WITH_TOKENS);
+        boolean undecided = request.query(WITH_TOKENS) == null;
         request.respond(loop.changeAccess(request, change -> {
                     change.removeUser(name);
                     if (withTokens) {
                         change.removeTokensOf(name);
+                    } else if (undecided) {
+                        change.requireNoTokensOf(name);
                     }
                 })
                 .map(tree -> ApiResponse.noContent()));
@@ -216,11 +219,14 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         JsonObject body = request.json(Set.of(WITH_TOKENS, "disable"));
         boolean withTokens = BodyFields.isTrue(body, WITH_TOKENS);
         boolean disable = BodyFields.isTrue(body, "disable");
+        boolean undecided = disable && body.getValue(WITH_TOKENS) == null;
         AccessPolicy earlier = loop.policy(loop.latest());
         request.respond(loop.changeAccess(request, change -> {
                     Set<String> names = change.signOut(name, disable);
                     if (withTokens) {
                         names.forEach(change::removeTokensOf);
+                    } else if (undecided) {
+                        names.forEach(change::requireNoTokensOf);
                     }
                 })
                 .compose(tree -> users(request, tree, earlier, name)));
@@ -246,14 +252,15 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
     }
 
     private static JsonObject json(Role role, DataTree tree) {
+        int version = AccessStore.versionOfRole(tree, role.name());
         return new JsonObject()
                 .put("name", role.name())
-                .put("builtIn", role.isBuiltIn())
+                .put("builtIn", version == 0 && !role.name().equals(Role.ANONYMOUS))
                 .put(
                         "rules",
                         new JsonArray(
                                 role.rules().stream().map(Permission::toString).toList()))
-                .put(BodyFields.VERSION, AccessStore.versionOfRole(tree, role.name()));
+                .put(BodyFields.VERSION, version);
     }
 
     private void putRole(ApiRequest request) {
@@ -274,17 +281,8 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
 
     private void removeRole(ApiRequest request) {
         String name = name(request, "role");
-        AuthenticatedCaller caller = request.caller();
-        request.respond(loop.changeAccess(request, change -> {
-                    change.removeRole(name);
-                    if (name.equals(Role.ANONYMOUS)) {
-                        PrivilegeEscalationGuard.requireFullAdmin(
-                                caller,
-                                change.policy(),
-                                "without its rules, role " + name + " grants almost all permissions to every client");
-                    }
-                })
-                .map(tree -> ApiResponse.noContent()));
+        request.respond(
+                loop.changeAccess(request, change -> change.removeRole(name)).map(tree -> ApiResponse.noContent()));
     }
 
     /** Explains whether an action is allowed and by which rule. Only administrators may query other identities. */

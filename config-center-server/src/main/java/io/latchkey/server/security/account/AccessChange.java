@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ public final class AccessChange {
     public static final int PREVIOUS_SECRETS_MAX = 24;
 
     private static final int CLEANUP_BATCH_MAX = 100;
+    private static final int TOKENS_NAMED_MAX = 10;
 
     private final DataTree tree;
     private final AccessPolicy policy;
@@ -127,6 +129,17 @@ public final class AccessChange {
             requests.store(AccessStore.USERS, user.name(), AccessStore.encode(user));
         }
         requireAdministrator(users);
+        if (policy.isOpen() && !policy.isStored(Role.ANONYMOUS)) {
+            denyAnonymous();
+        }
+    }
+
+    /**
+     * Stores the role without rules. A server of the previous release, during an upgrade or after a rollback, would
+     * take its absence for full access.
+     */
+    private void denyAnonymous() {
+        put(new Role(Role.ANONYMOUS, List.of()));
     }
 
     /**
@@ -274,13 +287,28 @@ public final class AccessChange {
         }
     }
 
+    /** Rejects the change if the user created application tokens, which would outlive the user's access unnoticed. */
+    public void requireNoTokensOf(String user) {
+        List<Token> tokens = families.createdBy(user);
+        if (!tokens.isEmpty()) {
+            String shown = tokens.stream()
+                    .limit(TOKENS_NAMED_MAX)
+                    .map(token -> token.id() + " (" + token.name() + ")")
+                    .collect(Collectors.joining(", "));
+            throw AccessChangeException.conflict(user + " created application tokens that are still valid: " + shown
+                    + (tokens.size() > TOKENS_NAMED_MAX ? " and " + (tokens.size() - TOKENS_NAMED_MAX) + " more" : "")
+                    + "; nothing was changed. Revoke them with --with-tokens (withTokens=true), or keep them with"
+                    + " --keep-tokens (withTokens=false)");
+        }
+    }
+
     /** Revokes the application tokens that the user created. */
     public void removeTokensOf(String user) {
         remove(families.createdBy(user));
     }
 
     public void put(Role role) {
-        if (role.isBuiltIn()) {
+        if (role.isImmutable()) {
             throw AccessChangeException.conflict(
                     "role '" + role.name() + "' is built in and cannot be changed; choose another name");
         }
@@ -291,10 +319,11 @@ public final class AccessChange {
         Role role = policy.role(name);
         if (role == null) {
             throw AccessChangeException.missing("role '" + name + "' not found");
-        } else if (role.isBuiltIn()) {
+        } else if (name.equals(Role.ANONYMOUS)) {
+            denyAnonymous();
+            return;
+        } else if (!policy.isStored(name)) {
             throw AccessChangeException.conflict("role '" + name + "' is built in and cannot be deleted");
-        } else if (tree.node(AccessStore.ROLES + "/" + name) == null) {
-            throw AccessChangeException.conflict("role '" + name + "' is built in and already has its default rules");
         }
         List<String> holders = new ArrayList<>();
         policy.users().stream().filter(user -> user.roles().contains(name)).forEach(user -> holders.add(user.name()));

@@ -97,13 +97,9 @@ public final class AdminBootstrap {
                 });
     }
 
-    /** Revokes anonymous access in the same transaction, because a user alone does not protect the client port. */
     private static void plan(AccessChange change, User administrator) {
         if (change.policy().isOpen()) {
             change.put(administrator);
-            if (Role.DEFAULT_ANONYMOUS.equals(change.policy().role(Role.ANONYMOUS))) {
-                change.put(new Role(Role.ANONYMOUS, List.of()));
-            }
         }
     }
 

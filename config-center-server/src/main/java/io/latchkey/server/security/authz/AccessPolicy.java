@@ -26,7 +26,7 @@ public final class AccessPolicy {
 
     private final Map<String, User> users;
     private final Map<String, Role> roles; // The custom roles.
-    /** The custom roles, plus the assigned roles from {@link Role#parameterized}. */
+    /** The custom and the replaceable roles, plus the assigned roles from {@link Role#parameterized}. */
     private final Map<String, Role> assignableRoles;
 
     private final Map<String, Token> tokens;
@@ -36,21 +36,18 @@ public final class AccessPolicy {
     /** The highest round count among the stored password hashes. */
     public final int passwordRounds;
 
-    /** Whether only ACLs govern access on the client port. */
-    final boolean freeForClients;
-
     public AccessPolicy(Map<String, User> users, Map<String, Role> roles, Map<String, Token> tokens) {
         this.users = new TreeMap<>(users);
         this.roles = new TreeMap<>(roles);
         this.tokens = new TreeMap<>(tokens);
-        this.assignableRoles = new HashMap<>(roles);
+        this.assignableRoles = new HashMap<>(Role.REPLACEABLE);
+        assignableRoles.putAll(roles);
         users.values().forEach(user -> user.roles().forEach(this::use));
         tokens.values().forEach(token -> token.roles().forEach(this::use));
         this.passwordRounds = users.values().stream()
                 .mapToInt(user -> PasswordHash.rounds(user.password()))
                 .max()
                 .orElse(0);
-        this.freeForClients = isOpen() || isAnonymousFree();
     }
 
     private void use(String name) {
@@ -72,10 +69,12 @@ public final class AccessPolicy {
 
     /** Returns whether unauthenticated clients have no permissions. */
     public boolean deniesAnonymous() {
-        return !isOpen()
-                && roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS)
-                        .rules()
-                        .isEmpty();
+        return !isOpen() && rules(rolesOfClient(Identity.NOBODY)).findAny().isEmpty();
+    }
+
+    /** Returns whether a client without credentials may perform the action on the client port. */
+    public boolean allowsAnonymous(Action verb, Resource target) {
+        return isOpen() || allowsClient(Identity.NOBODY, verb, target);
     }
 
     public Collection<User> users() {
@@ -109,11 +108,15 @@ public final class AccessPolicy {
     /** Returns the built-in roles followed by the custom roles. */
     public List<Role> roles() {
         List<Role> all = new ArrayList<>(new TreeMap<>(Role.BUILT_IN).values());
-        if (isAnonymousFree()) {
-            all.add(Role.DEFAULT_ANONYMOUS);
-        }
+        new TreeMap<>(Role.REPLACEABLE)
+                .values().stream().filter(role -> !isStored(role.name())).forEach(all::add);
         all.addAll(roles.values());
         return all;
+    }
+
+    /** Returns whether the role's rules are stored instead of predefined. */
+    public boolean isStored(String role) {
+        return roles.containsKey(role);
     }
 
     public @Nullable Role role(String name) {
@@ -131,8 +134,6 @@ public final class AccessPolicy {
             Role role = Role.BUILT_IN.getOrDefault(name, others.get(name));
             if (role != null) {
                 found.add(role);
-            } else if (name.equals(Role.ANONYMOUS)) {
-                found.add(Role.DEFAULT_ANONYMOUS);
             }
         }
         return found;
@@ -167,8 +168,8 @@ public final class AccessPolicy {
      */
     public boolean canViewRole(Identity identity, Role role) {
         return isOpen()
-                || role.isBuiltIn()
-                || role.equals(Role.DEFAULT_ANONYMOUS)
+                || role.isImmutable()
+                || Role.REPLACEABLE.containsValue(role)
                 || decide(identity, Action.ADMINISTER, Resource.ENSEMBLE).allowed()
                 || rolesOf(identity).contains(role)
                 || (!role.rules().isEmpty()
@@ -240,15 +241,11 @@ public final class AccessPolicy {
                 .allowed();
     }
 
-    private boolean isAnonymousFree() {
-        return !roles.containsKey(Role.ANONYMOUS);
-    }
-
-    /** Returns the roles that apply on the client port: the identity's own roles plus {@code anonymous}. */
+    /** Returns the roles that apply on the client port. A credential has only its own, as on every other port. */
     private List<Role> rolesOfClient(Identity identity) {
-        List<Role> roles = new ArrayList<>(rolesOf(identity));
-        roles.add(this.roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS));
-        return roles;
+        return identity.kind() == Identity.IdentityType.NOBODY
+                ? find(List.of(Role.ANONYMOUS), assignableRoles)
+                : rolesOf(identity);
     }
 
     /** Returns whether roles allow the action on the client port. */
@@ -269,7 +266,7 @@ public final class AccessPolicy {
         Action verb = Action.requiredToWrite(target);
         if (AccessStore.isSecret(path)) {
             return Visibility.NOTHING;
-        } else if (freeForClients || allowsClient(identity, verb, target)) {
+        } else if (isOpen() || allowsClient(identity, verb, target)) {
             return Visibility.ALL;
         }
         return allowsClientAnyUnder(identity, verb, target) && !Resource.isTerminalPath(path)
@@ -286,7 +283,7 @@ public final class AccessPolicy {
 
     /** Returns the scope that the identity may read on the client port. */
     ReadScope clientReadScope(Identity identity) {
-        return freeForClients
+        return isOpen()
                 ? ReadScope.ALL
                 : new ReadScope(rules(rolesOfClient(identity)).toList());
     }
@@ -296,8 +293,7 @@ public final class AccessPolicy {
      * configuration, whose subscriptions handle permission changes themselves.
      */
     public boolean changesClientVisibility(AccessPolicy earlier, Identity identity, Stream<String> paths) {
-        if (freeForClients == earlier.freeForClients
-                && rolesOfClient(identity).equals(earlier.rolesOfClient(identity))) {
+        if (isOpen() == earlier.isOpen() && rolesOfClient(identity).equals(earlier.rolesOfClient(identity))) {
             return false;
         }
         ReadScope before = earlier.clientReadScope(identity);

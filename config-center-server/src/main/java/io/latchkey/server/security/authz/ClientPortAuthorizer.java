@@ -18,9 +18,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces roles on the client port. A request must be allowed by both roles and ACLs. An authenticated client has the
- * permissions of its own roles plus those of the {@code anonymous} role. Reads are checked by the server that serves
- * them; writes are checked on the leader, against the tree that they modify. Confined to one thread.
+ * Enforces roles on the client port. A request must be allowed by both roles and ACLs. A user or token has its own
+ * roles, and any other client has the role {@code anonymous}. Reads are checked by the server that serves them; writes
+ * are checked on the leader, against the tree that they modify. Confined to one thread.
  */
 public final class ClientPortAuthorizer implements WriteRule {
     private static final String CONFIG = "/config/";
@@ -49,6 +49,8 @@ public final class ClientPortAuthorizer implements WriteRule {
         Id own = identityId(caller);
         if (own == null) {
             return Identity.NOBODY;
+        } else if (own.id().isEmpty()) {
+            return Identity.ADMIN_KEY; // The only identity without a name. It writes znodes over HTTP.
         }
         return own.scheme().equals(RequestAttribution.USER) ? Identity.user(own.id()) : Identity.token(own.id());
     }
@@ -66,7 +68,7 @@ public final class ClientPortAuthorizer implements WriteRule {
 
     /** Returns whether only ACLs govern this client's access. */
     public static boolean isAclOnly(AccessPolicy policy, Caller caller) {
-        return policy.freeForClients || caller.trusted();
+        return policy.isOpen() || caller.trusted();
     }
 
     /** Returns whether the client is authenticated as an identity that may change the cluster membership. */

@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A named set of rules. The permissions of several roles are additive. */
 public record Role(String name, List<Permission> rules) {
     public static final String ADMIN = "admin";
-    /**
-     * The role of unauthenticated clients on the client port. It allows everything until an administrator changes its
-     * rules.
-     */
+    /** The role of clients that are neither a user nor a token, on the client port. It applies to no other client. */
     public static final String ANONYMOUS = "anonymous";
 
     /** The prefix of the roles that allow all recipes of one scope. */
@@ -25,16 +22,21 @@ public record Role(String name, List<Permission> rules) {
     /** The predefined, immutable roles. */
     static final Map<String, Role> BUILT_IN = builtIn();
 
-    /** The default definition of {@link #ANONYMOUS}. */
-    public static final Role DEFAULT_ANONYMOUS = role(
-            ANONYMOUS,
-            List.of("read config:", "write config:", "read lock:", "lock lock:", "read path:/", "write path:/"));
+    /**
+     * The predefined roles that a stored role replaces. Users could already choose these names for their own roles,
+     * whose holders must keep exactly the stored rules.
+     */
+    static final Map<String, Role> REPLACEABLE = Stream.of(
+                    role(ANONYMOUS, List.of()),
+                    role("backup", List.of("backup server")),
+                    role("monitoring", List.of("read server", "read lock:")))
+            .collect(Collectors.toUnmodifiableMap(Role::name, role -> role));
 
     public Role {
         rules = List.copyOf(rules);
     }
 
-    public boolean isBuiltIn() {
+    public boolean isImmutable() {
         return BUILT_IN.containsKey(name);
     }
 

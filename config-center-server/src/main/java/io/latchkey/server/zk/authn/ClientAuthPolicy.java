@@ -2,6 +2,7 @@ package io.latchkey.server.zk.authn;
 
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authn.SaslUsers;
+import io.latchkey.server.security.authz.AccessPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,14 +10,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param passwords checks passwords; null disables authentication
  * @param required whether requests are rejected until the client has authenticated
+ * @param needsUser whether the port must not serve a cluster without users, because other hosts can reach it
  * @param sasl the SASL accounts, in addition to regular users
  */
-public record ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required, SaslUsers sasl) {
+public record ClientAuthPolicy(
+        @Nullable PasswordChecker passwords, boolean required, boolean needsUser, SaslUsers sasl) {
     /** Authentication is neither required nor possible. */
     public static final ClientAuthPolicy NONE = new ClientAuthPolicy(null, false);
 
     /** Allows SASL only for regular users. */
     public ClientAuthPolicy(@Nullable PasswordChecker passwords, boolean required) {
-        this(passwords, required, SaslUsers.NONE);
+        this(passwords, required, false, SaslUsers.NONE);
+    }
+
+    /**
+     * Returns whether the port must serve no client. It opens before the server can know that no user exists, and the
+     * server stops once it does.
+     */
+    public boolean lacksUser(AccessPolicy policy) {
+        return needsUser && policy.isOpen();
     }
 }

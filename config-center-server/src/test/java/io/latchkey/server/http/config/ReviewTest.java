@@ -140,7 +140,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
                         "changes",
                         new JsonArray().add(new JsonObject().put("key", "rate").put("value", "2")));
         assertProblem(post(API + "bank/releases", change, ben), 409, "review-needed");
-        try (ZooKeeper stock = connected()) {
+        try (ZooKeeper stock = connected("ben")) {
             assertThatThrownBy(() -> stock.setData("/config/bank/rate", new byte[] {'2'}, -1))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             assertThatThrownBy(() -> stock.delete("/config/bank/rate", -1))
@@ -392,7 +392,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
             JsonObject gray = new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"a\", \"value\": \"2\"}]}");
             assertProblem(post(API + other + "/gray", gray, admin), 409, "review-needed");
         }
-        try (ZooKeeper stock = connected()) {
+        try (ZooKeeper stock = connected("ann")) {
             for (String path : List.of("/config/rate/a", "/config/rate", "/config/rate-east/a")) {
                 assertThatThrownBy(() -> stock.setACL(path, ZooDefs.Ids.CREATOR_ALL_ACL, -1))
                         .isInstanceOf(KeeperException.NoAuthException.class);
@@ -509,11 +509,11 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(server.put(API + "rent/keys/a", "2", "Authorization", ben));
     }
 
-    private ZooKeeper connected() throws Exception {
+    private ZooKeeper connected(String user) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> connected.complete(null));
         Waiting.get(connected);
-        client.addAuthInfo("digest", ("ben:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        client.addAuthInfo("digest", (user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         return client;
     }
 
@@ -533,7 +533,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
                 "conflict",
                 "limit of the namespace");
         assertOk(server.put(API + "small/keys/a", "123456", "Authorization", admin));
-        try (ZooKeeper stock = connected()) {
+        try (ZooKeeper stock = connected("ann")) {
             assertThatThrownBy(() -> stock.setData("/config/small/a", new byte[7], -1))
                     .isInstanceOf(KeeperException.QuotaExceededException.class);
         }

@@ -166,18 +166,15 @@ class AccessTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void deleting_the_anonymous_role_restores_its_default_rules() {
+    void deleting_the_anonymous_role_removes_its_rules() {
         String anonymous = "/api/v1/access/roles/anonymous";
-        String before = get("/api/v1/access/roles", admin).body();
-        JsonObject fewer = new JsonObject().put("rules", new JsonArray(List.of("read config:")));
+        JsonObject fewer = new JsonObject().put("rules", new JsonArray(List.of("read config:public")));
         assertThat(put(anonymous, fewer, admin).statusCode()).isEqualTo(200);
-        assertThat(get("/api/v1/access/roles", admin).body()).isNotEqualTo(before);
+        assertThat(get("/api/v1/access/roles", admin).body()).contains("read config:public");
         assertThat(call(HttpMethod.DELETE, anonymous, "", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(204);
-        assertThat(get("/api/v1/access/roles", admin).body()).isEqualTo(before);
-        HttpResponse<String> again = call(HttpMethod.DELETE, anonymous, "", "Authorization", admin);
-        assertProblem(again, 409, "conflict", "default rules");
+        assertThat(get("/api/v1/access/roles", admin).body()).doesNotContain("read config:public");
     }
 
     @Test

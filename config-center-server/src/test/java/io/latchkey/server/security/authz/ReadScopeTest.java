@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,8 @@ class ReadScopeTest {
     void read_scope_agrees_with_rule_evaluation() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Permission> own = randomRules();
+            List<Permission> own = Stream.concat(randomRules().stream(), randomRules().stream())
+                    .toList();
             List<Permission> anonymous = randomRules();
             AccessPolicy policy = policy(own, anonymous);
             ReadScope scope = policy.clientReadScope(ANN);
@@ -78,7 +80,8 @@ class ReadScopeTest {
     void write_scope_agrees_with_rule_evaluation() {
         int allowed = 0;
         for (int i = 0; i < CASES / READS; i++) {
-            List<Permission> own = randomRules();
+            List<Permission> own = Stream.concat(randomRules().stream(), randomRules().stream())
+                    .toList();
             List<Permission> anonymous = randomRules();
             AccessPolicy policy = policy(own, anonymous);
             ActionScope scope = policy.clientWriteScope(ANN);

@@ -41,7 +41,6 @@ class SharedParentsTest {
     }
 
     private void authenticateWithRule(String user, String rule) {
-        change(change -> change.put(new Role(Role.ANONYMOUS, List.of())));
         change(change -> change.put(new Role(user, List.of(Permission.parse(rule)))));
         change(change -> change.put(new User(user, null, null, List.of(user), false)));
         authenticate(user);
@@ -83,7 +82,8 @@ class SharedParentsTest {
 
     @Test
     void only_an_administrator_can_repair_an_existing_acl() {
-        // Roles are not enforced yet, so the ACL is the only protection and is stored as requested.
+        // The ACL of a client that administers the path is stored as requested.
+        change(change -> change.put(new User("mail", null, null, List.of(Role.ADMIN), false)));
         authenticate("mail");
         submit(new Request.Create("/elections", null, MAIL_ONLY, CreateMode.PERSISTENT));
         submit(new Request.Create("/elections/old", null, MAIL_ONLY, CreateMode.PERSISTENT));

@@ -58,8 +58,6 @@ class AccessCommandsIT {
         assertThat(first.exitCode()).isZero();
         assertThat(runAsAnn("roles", "set", "locker", "lock orders/", "read lock:orders/"))
                 .startsWith("0 locker allows");
-        // removes all permissions of unauthenticated clients
-        assertThat(runAsAnn("roles", "set", "anonymous", "--no-rules")).startsWith("0 ");
     }
 
     @AfterAll
@@ -280,7 +278,7 @@ class AccessCommandsIT {
             List<Object> words = new ArrayList<>(List.of("users"));
             words.addAll(List.of(subcommand.replaceFirst(" ", " gus ").split(" ")));
             if (subcommand.equals("remove")) {
-                words.add("gus");
+                words.addAll(List.of("gus", "--keep-tokens"));
             }
             String output = runAsAnn(words.toArray());
             assertThat(output).startsWith("0 ");
@@ -292,7 +290,7 @@ class AccessCommandsIT {
             }
             assertThat(run(withServer("ls", "--token-file", token))).startsWith(revoked ? "1 " : "0 ");
             if (!subcommand.startsWith("remove")) {
-                assertThat(runAsAnn("users", "remove", "gus")).startsWith("0 ");
+                assertThat(runAsAnn("users", "remove", "gus", "--keep-tokens")).startsWith("0 ");
             }
         }
     }
@@ -310,7 +308,7 @@ class AccessCommandsIT {
         assertThat(runAsAnn("users", "sign-out", "pam", "--disable"))
                 .startsWith("1 ")
                 .contains("sign out pam and the linked accounts pam-adm?", "nothing was changed");
-        assertThat(runAsAnn("users", "sign-out", "pam", "--disable", "--yes"))
+        assertThat(runAsAnn("users", "sign-out", "pam", "--disable", "--keep-tokens", "--yes"))
                 .startsWith("0 signed out pam and pam-adm, now disabled")
                 .contains(id + " (shop)", "latchkey tokens revoke ID");
         assertThat(runAsAnn("tokens", "list", "--orphaned")).startsWith("0 ").contains(id, "pam (gone)");

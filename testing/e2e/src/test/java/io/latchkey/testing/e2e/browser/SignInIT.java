@@ -52,7 +52,6 @@ class SignInIT extends BrowserTestBase {
         browser.fill("dialog input[name=again]", "another horse");
         browser.press(Keys.ENTER);
         browser.see("dialog .banner.bad", "do not match");
-        browser.awaitAbsent("#open-port", ""); // without users, the warning does not apply
         browser.fill("dialog input[name=again]", PASSWORD);
         browser.press(Keys.ENTER);
         browser.fill(
@@ -319,43 +318,47 @@ class SignInIT extends BrowserTestBase {
         browser.click("button[aria-label='Remove team']");
         browser.click("dialog button.danger");
         browser.awaitAbsent("th", "team");
-        browser.click("button[aria-label='Reset anonymous']");
-        browser.click("dialog button.primary");
-        browser.see("dialog .banner.bad", "already has its default rules");
         assertThat(browser.consoleErrors()).allMatch(error -> error.matches(".*status of 4(00|09).*"));
     }
 
     @Test
     @Tag("long")
-    void anonymous_access_to_the_client_port_is_disabled_and_enabled_again() throws Exception {
-        openAs("ann", PASSWORD, "home");
-        browser.see("#open-port", "unauthenticated clients can change all data");
-        checkInBothThemes("open port", "open-port", "light", "dark", "header");
-        setTheme("auto");
-        browser.click("#open-port a");
-        browser.see("#client-port", "unauthenticated clients can change all data");
-        try (ZooKeeper anonymous = StockClients.connect(cluster.server(1))) {
-            browser.click("#close-port");
-            browser.see("#strangers td", "0x" + Long.toHexString(anonymous.getSessionId()));
-            browser.screenshot("close-port");
-            anonymous.getChildren("/config", false);
-            browser.click("dialog button.danger");
-            browser.see("#client-port", "requires authentication");
-            assertThatThrownBy(() -> anonymous.getChildren("/config", false))
-                    .isInstanceOf(KeeperException.NoAuthException.class);
-            go("home");
-            browser.see("table td", "leader");
-            browser.awaitAbsent("#open-port", "");
-            go("access");
-            browser.click("#reopen-port");
-            browser.see("dialog li", "write config:");
-            browser.screenshot("reopen-port");
-            browser.click("dialog button.danger");
-            browser.see("#close-port");
-            anonymous.getChildren("/config", false);
-        }
+    void anonymous_access_to_the_client_port_is_granted_and_removed_with_its_role() throws Exception {
+        openAs("ann", PASSWORD, "access");
         browser.click("main nav a", "Roles");
-        browser.awaitAbsent("th", "anonymous-when-open");
+        try (ZooKeeper anonymous = StockClients.connect(cluster.server(1))) {
+            browser.click("button[aria-label='Edit anonymous']");
+            browser.fill("dialog textarea", "read path:/open");
+            browser.click("dialog button.primary");
+            browser.see("#client-port", "read path:/open");
+            assertThat(anonymous.exists("/open", false)).isNull();
+
+            browser.click("button[aria-label='Edit anonymous']");
+            browser.fill("dialog textarea", " ");
+            browser.click("dialog button.primary");
+            browser.awaitAbsent("#client-port", "");
+            assertThatThrownBy(() -> anonymous.exists("/open", false))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void removing_a_user_requires_a_decision_about_the_tokens_that_the_user_created() throws Exception {
+        putUser("wes", PASSWORD, "admin");
+        assertThat(send("POST", "access/tokens", "{\"name\": \"of-wes\", \"roles\": [\"viewer\"]}", basic("wes")))
+                .isEqualTo(201);
+        openAs("ann", PASSWORD, "access");
+        browser.click("button[aria-label='Remove wes']");
+        browser.see("dialog p", "of-wes");
+        browser.see("dialog input[name=tokens]:invalid");
+        browser.click("dialog input[value=revoke]");
+        browser.screenshot("remove-user");
+        browser.click("dialog button.danger");
+        browser.awaitAbsent("th", "wes");
+        browser.click("main nav a", "Tokens");
+        browser.see("#tokens-only");
+        browser.awaitAbsent("th", "of-wes");
     }
 
     @Test
@@ -448,6 +451,7 @@ class SignInIT extends BrowserTestBase {
         browser.click("button[aria-label='Sign out sid']");
         browser.see("dialog h2", "sid, sid-adm");
         browser.click("dialog input[name=disable]");
+        browser.click("dialog input[value=keep]");
         browser.screenshot("sign-out");
         browser.click("dialog button.danger");
         browser.see(".toast", "Signed out: sid, sid-adm");

@@ -1,4 +1,4 @@
-import{html as e,useState as f}from"../vendor/ui.js";import{P as k,cM as L,m as P,t as a,X as d,ar as R,x as S,cN as O,b as g,A as X,bK as j,cO as z,ao as G,bN as H,f as Y,r as J,D as V,a3 as C,cP as Z,cQ as M,cR as ss,K as ts,cS as es,cD as ns,cT as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
+import{html as e,useState as f}from"../vendor/ui.js";import{P as k,cM as L,m as P,t as a,X as d,ar as R,x as S,cN as O,b as g,A as X,bK as j,ao as z,bN as G,f as H,r as Y,D as J,a3 as C,cO as V,cP as Z,cQ as M,cR as ss,K as ts,cS as es,cD as ns,cT as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
     <ul class="rules mono">${t.map(([l,o])=>e`<li title=${o}>${S(O(`${l}=${o}`))}</li>`)}</ul></details>`}function cs({name:s,path:t}){const{answer:l,error:o,at:$}=k(()=>L({name:s,instances:os}),T,[s]),r=l?.services.find(i=>i.path===t);return r?e`<table class="registrations">
     <thead><tr><th scope="col">${a("services.address")}</th><th scope="col">${a("sessions.id")}</th><th scope="col">${a("services.registered")}</th>
       <th scope="col">${a("services.metadata")}</th></tr></thead>
@@ -37,11 +37,11 @@ import{html as e,useState as f}from"../vendor/ui.js";import{P as k,cM as L,m as 
     <td class="whole">${s.instance?"HTTP":a("seconds",{n:d(s.timeoutMs/1e3)})}<${ns} session=${s} /></td>
     <td class="row-actions">${$&&!s.instance&&e`<button type="button" class="plain danger" aria-label=${`${a("sessions.end")} ${s.application||s.id}`}
       onClick=${()=>$(s)}>${a("sessions.end")}</button>`}</td>
-  </tr>`}function us(){j(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(z,ds),[o,$]=f(null),[r,i]=f(""),[c,E]=f([]),N=G("administer","server").allowed;if(!s)return e`<${H} title=${a("nav.sessions")} error=${t} />`;const v=Y.value?.signInRequired,m=J.value.query.get("filter")??"",B=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>P(m,n.id,n.application,n.address??"",n.user??"",...B(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>D(n).length>0),F=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],_=n=>E(c.includes(n)?c.filter(p=>p!==n):[...c,n]),K=n=>{i(""),$(n)},x=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${N&&K} />`,Q=()=>[...new Set(h.map(n=>M(n.application)))].sort().map(n=>{const p=h.filter(u=>M(u.application)===n);return m||!n||p.length===1?p.map(u=>x(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>_(n)} />
+  </tr>`}function us(){j(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(Z,ds),[o,$]=f(null),[r,i]=f(""),[c,E]=f([]),N=z("administer","server").allowed;if(!s)return e`<${G} title=${a("nav.sessions")} error=${t} />`;const v=H.value?.signInRequired,m=Y.value.query.get("filter")??"",B=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>P(m,n.id,n.application,n.address??"",n.user??"",...B(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>D(n).length>0),F=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],_=n=>E(c.includes(n)?c.filter(p=>p!==n):[...c,n]),K=n=>{i(""),$(n)},x=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${N&&K} />`,Q=()=>[...new Set(h.map(n=>M(n.application)))].sort().map(n=>{const p=h.filter(u=>M(u.application)===n);return m||!n||p.length===1?p.map(u=>x(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>_(n)} />
       ${c.includes(n)&&p.map(u=>x(u,!0))}`}),W=async()=>{await ss(o.id,r),ts(a("sessions.ended"))};return e`<div class="page">
     <div class="heading"><h1>${a("nav.sessions")} <span class="quiet">${d(s.total)}</span></h1>
       <input type="search" size="32" placeholder=${a("sessions.filter")} aria-label=${a("sessions.filter")} value=${m}
-        onInput=${n=>V({filter:n.target.value},!0)} /></div>
+        onInput=${n=>J({filter:n.target.value},!0)} /></div>
     ${t&&e`<div class="banner bad" role="alert">${t.message}</div>`}
     <${$s} filter=${m} />
     <section class="panel scroll" tabindex="0" aria-label=${a("nav.sessions")}>
@@ -53,7 +53,7 @@ import{html as e,useState as f}from"../vendor/ui.js";import{P as k,cM as L,m as 
       </table>`}
       ${s.sessions.length<s.total&&e`<p class="quiet">${a("locks.cut",{shown:d(s.sessions.length),total:d(s.total)})}</p>`}
     </section>
-    ${o&&e`<${C} danger title=${a("sessions.end.title",{name:Z(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
+    ${o&&e`<${C} danger title=${a("sessions.end.title",{name:V(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
       act=${W} onClose=${()=>$(null)} onDone=${()=>{$(null),l()}}>
       <label class="field"><span>${a("locks.take.reason")}</span>
         <input name="reason" maxlength="500" value=${r} onInput=${n=>i(n.target.value)} /></label>

@@ -7,17 +7,17 @@ import { formatNumber, t } from '../i18n.js';
 const POLL_S = 3;
 const NAMES_SHOWN = 10;
 
-/** Returns the names of the HTTP subscribers and lease holders. Only a client port session has a connection. */
-async function httpClients() {
+/** Returns the names of the subscribers, lease holders and client port sessions. Only the latter have a connection. */
+async function runningClients() {
   /** @type {[Result<'listInstances'>, Result<'listSessions'>]} */
   const [{ instances }, { sessions }] = await Promise.all([api.instances(), api.sessions()]);
-  const leases = sessions.filter(session => !session.connection && session.ephemeralCount > 0);
-  return [...new Set([...instances.map(one => one.instance), ...leases.map(one => one.application || one.id)])].sort();
+  const active = sessions.filter(session => session.connection || session.ephemeralCount > 0);
+  return [...new Set([...instances.map(one => one.instance), ...active.map(one => one.application || one.id)])].sort();
 }
 
 /** Lists the running clients that lose access when authentication is enabled. Its form requires an acknowledgment. */
-export function HttpClientsWarning() {
-  const { answer: names, error } = usePolled(httpClients, POLL_S);
+export function ClientsWarning() {
+  const { answer: names, error } = usePolled(runningClients, POLL_S);
   if (error) return html`<p class="banner warn">${t('first.affected.unknown', { reason: error.message })}</p>`;
   if (!names?.length) return null;
   const listed = names.slice(0, NAMES_SHOWN).join(', ') + (names.length > NAMES_SHOWN ? ', …' : '');
