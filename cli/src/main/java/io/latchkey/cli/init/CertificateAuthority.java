@@ -74,7 +74,8 @@ record CertificateAuthority(Identity identity) {
     static CertificateAuthority create() throws IOException, GeneralSecurityException {
         KeyPair keys = newKeys();
         // A client that trusts several clusters finds each CA by its name.
-        X500Principal name = new X500Principal("CN=Latchkey CA " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+        X500Principal name =
+                new X500Principal("CN=Latchkey CA " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
         X509v3CertificateBuilder builder = builder(name, name, keys.getPublic(), now().plus(CA_LIFETIME))
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -170,8 +171,8 @@ record CertificateAuthority(Identity identity) {
             case "EC" -> "SHA256withECDSA";
             case "RSA" -> "SHA256withRSA";
             default ->
-                throw new CliException(
-                        "the CA's key must be an ECDSA or RSA key for browsers to accept it, but is " + key.getAlgorithm());
+                throw new CliException("the CA's key must be an ECDSA or RSA key for browsers to accept it, but is "
+                        + key.getAlgorithm());
         };
         try {
             return new JcaX509CertificateConverter()

@@ -95,7 +95,8 @@ record ClusterDirectory(
 
     private boolean hasOnly(String... names) throws IOException {
         return Files.isDirectory(path)
-                && NewFiles.children(path).equals(Stream.of(names).map(path::resolve).toList());
+                && NewFiles.children(path)
+                        .equals(Stream.of(names).map(path::resolve).toList());
     }
 
     /** Writes the directories of servers that join the cluster. They get IDs that no server has had. */
@@ -261,7 +262,8 @@ record ClusterDirectory(
         if (!Files.exists(certificate)) {
             throw new CliException(
                     ExitCode.NOT_FOUND,
-                    certificate + " does not exist; copy the server's certificate there, or pass --add for a new server");
+                    certificate
+                            + " does not exist; copy the server's certificate there, or pass --add for a new server");
         }
         return name;
     }

@@ -29,11 +29,11 @@ import picocli.CommandLine.Parameters;
             "  latchkey init a.example b.example c.example",
             "  latchkey init --add d.example    prepare a server that joins the cluster",
             "  latchkey init --renew a.example  issue a new certificate",
-            "  latchkey init localhost:2888:2281:8080 localhost:2889:2282:8081 localhost:2890:2283:8082"
+            "  latchkey init localhost localhost:2889:2282:8081 localhost:2890:2283:8082"
         })
 public final class InitCommand extends ClientCommand {
     @Parameters(
-            paramLabel = "HOST",
+            paramLabel = "HOST...",
             arity = "1..*",
             split = ",",
             hideParamSyntax = true,
@@ -45,8 +45,9 @@ public final class InitCommand extends ClientCommand {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "cluster",
-            description = "Directory for the CA and the hosts' directories. To use your own CA, first put its ca.crt and"
-                    + " ca.key there. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Directory for the CA and the hosts' directories. To use your own CA, first put its ca.crt and"
+                            + " ca.key there. Default: ${DEFAULT-VALUE}.")
     private Path directory = Path.of("cluster");
 
     @Option(names = "--add", description = "Prepare further servers for the cluster in DIR.")
@@ -82,15 +83,16 @@ public final class InitCommand extends ClientCommand {
         if (installDirectory != null && !installDirectory.matches("(/|[A-Za-z]:[/\\\\]).*")) {
             throw usageError("--install-dir must be an absolute path, but is '" + installDirectory + "'");
         }
-        ClusterDirectory cluster =
-                new ClusterDirectory(directory, names.stream().map(HostName::parse).toList(), installDirectory);
+        ClusterDirectory cluster = new ClusterDirectory(
+                directory, names.stream().map(HostName::parse).toList(), installDirectory);
         try {
             if (renew) {
                 printRenewals(cluster.renew(hosts));
             } else if (add) {
                 printAdded(cluster, cluster.add(hosts.stream().map(Host::parse).toList()));
             } else {
-                printCreated(cluster, cluster.create(hosts.stream().map(Host::parse).toList()));
+                printCreated(
+                        cluster, cluster.create(hosts.stream().map(Host::parse).toList()));
             }
         } catch (GeneralSecurityException e) {
             throw new CliException("cannot issue certificates: " + e.getMessage());
@@ -101,13 +103,16 @@ public final class InitCommand extends ClientCommand {
     private void printCreated(ClusterDirectory cluster, List<Server> servers) {
         printServers(cluster, servers);
         String urls = servers.stream().map(server -> server.host().url()).collect(Collectors.joining(","));
-        Path ca = directory.resolve(ClusterDirectory.CA_CERTIFICATE).toAbsolutePath().normalize();
+        Path ca = directory
+                .resolve(ClusterDirectory.CA_CERTIFICATE)
+                .toAbsolutePath()
+                .normalize();
         out().println("When all servers are running, sign in:");
         out().println("  export LATCHKEY_API=" + quote(urls) + " LATCHKEY_CA=" + quote(ca));
         out().println("  latchkey login --user admin --password-file "
                 + quote(directory.resolve(ClusterDirectory.PASSWORD)));
         out().println();
-        out().println("Keep " + directory + " secret, and back it up: " + ClusterDirectory.CA_KEY
+        out().println("Keep the directory '" + directory + "' secret, and back it up: " + ClusterDirectory.CA_KEY
                 + " issues the certificates of new servers and renewals.");
         out().flush();
         if (servers.size() < 3) {
@@ -120,8 +125,10 @@ public final class InitCommand extends ClientCommand {
         out().println("When 'latchkey status' lists a new server, add it:");
         for (Server server : servers) {
             out().println("  latchkey members add "
-                    + quote(server.id() + "=" + server.host().name().withPort(server.host().peerPort())));
+                    + quote(server.id() + "="
+                            + server.host().name().withPort(server.host().peerPort())));
         }
+        out().println("Then list the members in peers.servers on every server, which needs no restart.");
     }
 
     private void printServers(ClusterDirectory cluster, List<Server> servers) {
@@ -153,8 +160,8 @@ public final class InitCommand extends ClientCommand {
 
     private void printRenewals(List<Renewal> renewals) {
         Table table = new Table("DIRECTORY", "EXPIRES");
-        renewals.forEach(renewal ->
-                table.row(renewal.directory().toString(), Table.time(renewal.expires().toEpochMilli())));
+        renewals.forEach(renewal -> table.row(
+                renewal.directory().toString(), Table.time(renewal.expires().toEpochMilli())));
         table.print(out());
         out().println();
         out().println("On each host, replace " + ClusterDirectory.CERTIFICATE + " and " + ClusterDirectory.KEY

@@ -42,6 +42,9 @@ final class NewFiles {
     void write() throws IOException {
         boolean exists = Files.isDirectory(directory);
         Path parent = exists ? directory : directory.toAbsolutePath().resolveSibling("");
+        if (!Files.isDirectory(parent)) {
+            throw new CliException(ExitCode.NOT_FOUND, "the directory " + parent + " does not exist; create it first");
+        }
         List<Path> undo = new ArrayList<>();
         try {
             Path staged = Files.createTempDirectory(parent, ".latchkey-init", FilePermissions.of(parent, OWNER_ONLY));

@@ -23,7 +23,8 @@ record ServerSettings(
     static final String SERVICE_DIRECTORY = "/etc/latchkey";
 
     String yaml() {
-        String address = host.name().isLoopback() ? host.name().text() : host.name().isIpv6() ? "::" : "0.0.0.0";
+        String address =
+                host.name().isLoopback() ? host.name().text() : host.name().isIpv6() ? "::" : "0.0.0.0";
         String certificate = path(SERVICE_DIRECTORY, ClusterDirectory.CERTIFICATE);
         String key = path(SERVICE_DIRECTORY, ClusterDirectory.KEY);
         String entries = servers.entrySet().stream()
@@ -70,7 +71,8 @@ record ServerSettings(
                                 key,
                                 path("/var/log/latchkey", "audit.json"))
                 + (bootstrap
-                        ? "bootstrap:\n  adminPasswordFile: " + path(SERVICE_DIRECTORY, ClusterDirectory.PASSWORD) + "\n"
+                        ? "bootstrap:\n  adminPasswordFile: " + path(SERVICE_DIRECTORY, ClusterDirectory.PASSWORD)
+                                + "\n"
                         : "");
     }
 

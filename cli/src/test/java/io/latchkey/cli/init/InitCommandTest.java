@@ -86,7 +86,9 @@ class InitCommandTest {
         assertThat(run.exitCode()).as(run.err()).isZero();
         for (String host : List.of("localhost", "localhost_2889", "__1")) {
             CliRun check = CliRun.of(
-                    "config", "--config", awkward.resolve(host + "/latchkey.yaml").toString());
+                    "config",
+                    "--config",
+                    awkward.resolve(host + "/latchkey.yaml").toString());
             assertThat(check.exitCode()).as(check.err()).isZero();
         }
     }

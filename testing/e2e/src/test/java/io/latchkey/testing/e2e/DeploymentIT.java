@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DeploymentIT {
     private static final Path PAGE = Repository.ROOT.resolve("docs/run/deployment.md");
     private static final Path OPERATIONS = Repository.ROOT.resolve("docs/run/operations.md");
-    private static final Pattern STEP = Pattern.compile(
-            "(?ms)^\\*\\*On (your workstation|each server|the new server)\\*\\*.*?^```sh\n(.*?)^```");
+    private static final Pattern STEP =
+            Pattern.compile("(?ms)^\\*\\*On (your workstation|each server|the new server)\\*\\*.*?^```sh\n(.*?)^```");
     private static final Pattern ADDRESS = Pattern.compile("([a-d]\\.example):(\\d+)");
     private static final Pattern PORT_SETTING = Pattern.compile("(?m)(?<=[pP]ort: )\\d+$");
     private static final List<String> HOSTS = List.of("a.example", "b.example", "c.example");
@@ -151,7 +151,9 @@ class DeploymentIT {
 
     private String onWorkstation(String commands) throws Exception {
         String output = run(dir, exports + commands);
-        commands.lines().filter(line -> line.startsWith("export ")).forEach(line -> exports.append(line).append('\n'));
+        commands.lines()
+                .filter(line -> line.startsWith("export "))
+                .forEach(line -> exports.append(line).append('\n'));
         return output;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.testing.e2e.browser.Browser;
 import io.vertx.core.json.JsonArray;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,10 +51,8 @@ class ReverseProxyIT {
             """;
     private static final String CERTIFICATES = """
             cd "$0"
-            create='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365'
-            $create -subj /CN=ca -addext keyUsage=keyCertSign -keyout ca.key -out ca.crt
-            $create -subj /CN=server -CA ca.crt -CAkey ca.key -keyout server.key -out server.crt \\
-              -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost,IP:127.0.0.1
+            "$1" init localhost
+            cp cluster/localhost/* .
             cat server.crt server.key > proxy.pem
             """;
     private static final String PASSWORD = "correct horse";
@@ -69,9 +67,10 @@ class ReverseProxyIT {
     @BeforeAll
     void start(@TempDir Path dir) throws Exception {
         this.dir = dir;
-        Stream.of("openssl", "curl").forEach(Tools::require);
+        Tools.require("curl");
+        String launcher = Repository.DISTRIBUTION.resolve("bin/latchkey").toString();
         outputOf(Program.start(
-                dir.resolve("openssl.log"), List.of("sh", "-ec", CERTIFICATES, dir.toString()), Map.of()));
+                dir.resolve("init.log"), List.of("sh", "-ec", CERTIFICATES, dir.toString(), launcher), Map.of()));
         Files.writeString(dir.resolve("admin.key"), ADMIN_KEY);
         cluster = Cluster.startedWithHttp(dir, 3, """
                 tlsCertificate: %1$s/server.crt

@@ -71,7 +71,8 @@ final class Deployment implements Closeable {
         run(init + "--renew " + topology.hosts());
         renewals++;
         for (int id : SERVERS) {
-            run("install -m 0600 cluster/renewal_%d/%s/* server-%d/".formatted(renewals, topology.hostDirectory(id), id));
+            run("install -m 0600 cluster/renewal_%d/%s/* server-%d/"
+                    .formatted(renewals, topology.hostDirectory(id), id));
         }
     }
 

@@ -372,7 +372,8 @@ final class Operator {
         // A production server listens on more than loopback, and may restart before the operator arrives.
         String config = " server-" + survivor + "/latchkey.yaml";
         cluster.stop(survivor, random.nextBoolean());
-        cluster.run("sed -i '/^http:/,/address:/s/address:.*/address: 0.0.0.0/'" + config + " && grep -F 0.0.0.0" + config);
+        cluster.run(
+                "sed -i '/^http:/,/address:/s/address:.*/address: 0.0.0.0/'" + config + " && grep -F 0.0.0.0" + config);
         cluster.launch(List.of(survivor));
         String onSurvivor =
                 " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);

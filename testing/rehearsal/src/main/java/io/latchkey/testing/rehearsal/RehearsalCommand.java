@@ -122,7 +122,8 @@ public final class RehearsalCommand implements Callable<Integer> {
         Invariants invariants = new Invariants(Duration.ofSeconds(waitSeconds));
         List<String> problems = new ArrayList<>();
         Transcript transcript = new Transcript(directory.resolve("transcript.log"));
-        Deployment cluster = new Deployment(startsOnEarlierRelease() ? released : latest, latest, directory, transcript);
+        Deployment cluster =
+                new Deployment(startsOnEarlierRelease() ? released : latest, latest, directory, transcript);
         Cleanup cleanup = new Cleanup(cluster);
         try (cleanup;
                 transcript) {
