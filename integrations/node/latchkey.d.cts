@@ -1,6 +1,6 @@
 /// <reference lib="esnext.disposable" />
 
-/** Client options. Times are in milliseconds. An unknown option is a `TypeError`. */
+/** Client options. Times are in milliseconds. An unknown option or a misspelled variable is a `TypeError`. */
 export interface ClientOptions {
   /** Access token. Default: `LATCHKEY_TOKEN`. */
   token?: string;
@@ -31,11 +31,18 @@ export interface ClientOptions {
   labels?: Readonly<Record<string, string>>;
   /**
    * File with the Base64 keys that decrypt `{cipher}` values, one per line. Default: `LATCHKEY_CIPHER_KEY_FILE`.
-   * Without a key, these values are returned unchanged.
+   * Without a key, these values are unusable.
    */
   cipherKeyFile?: string;
   /** The same keys as text, separated by whitespace, instead of `cipherKeyFile`. Default: `LATCHKEY_CIPHER_KEY`. */
   cipherKey?: string;
+  /** Return `{cipher}` values as published, for an application that decrypts them itself. Excludes a key. */
+  cipherPassthrough?: boolean;
+  /**
+   * Directory for local snapshots, with which views start during an outage; `""` for none. Default:
+   * `LATCHKEY_SNAPSHOT_DIR`.
+   */
+  snapshotDir?: string;
   /** Receives warnings and errors. Default: `console`. */
   logger?: Logger;
 }
@@ -67,7 +74,7 @@ export interface LockOptions {
 }
 
 export interface ReadOptions extends CallOptions {
-  /** Pass false to get an encrypted value as published, for example to publish it under another key. */
+  /** Pass false to get the text as published, with its ciphertext and line breaks, for example to copy it. */
   decrypt?: boolean;
 }
 
@@ -114,7 +121,10 @@ export class Client {
   [Symbol.dispose](): void;
 }
 
-/** A fair distributed lock that is granted in FIFO order. Not reentrant. */
+/**
+ * A fair distributed lock that is granted in FIFO order. Not reentrant: a wait inside the lock's own `withLock` or
+ * `using` block rejects after 10 s with a `LatchkeyError` of the kind `self-deadlock`.
+ */
 export class Lock {
   private constructor();
   readonly name: string;
@@ -150,9 +160,12 @@ export class Lease {
   onLost(callback: (reason: string) => unknown): () => void;
   /** Releases the lock, retrying until a server confirms or the lease expires. Idempotent; never rejects. */
   release(): Promise<void>;
-  /** Calls `release` at the end of an `await using` block. Unlike `withLock`, it does not report a lost lock. */
+  /**
+   * Calls `release` at the end of an `await using` block. Rejects with `LeaseLostError` if the lock was lost, unless the
+   * application has noticed that, or has used `signal` or `onLost`.
+   */
   [Symbol.asyncDispose](): Promise<void>;
-  /** Calls `release` at the end of a `using` block, without waiting for the servers. */
+  /** Does the same at the end of a `using` block, without waiting for the servers. */
   [Symbol.dispose](): void;
 }
 
@@ -160,7 +173,12 @@ export class Lease {
 export class Election {
   private constructor();
   readonly name: string;
-  /** Waits until elected, like `Lock.acquire`. Call it again after the term ends. */
+  /**
+   * Runs the work as the leader, resigns, and resolves to its result. If the work fails or the term is lost, it
+   * resigns, and campaigns again after a pause of 1 to 30 s. It also outlasts outages.
+   */
+  lead<T>(work: (term: Leadership) => T, options?: CallOptions): Promise<Awaited<T>>;
+  /** Waits until elected, like `Lock.acquire`. The caller must resign, also if its work fails; see `lead`. */
   campaign(options?: AcquireOptions): Promise<Leadership>;
   /** Returns the instance name and epoch of the current leader, or null if there is none. */
   leader(options?: CallOptions): Promise<{ owner: string; epoch: bigint } | null>;
@@ -178,8 +196,8 @@ export class Leadership extends Lease {
 export type Values = Readonly<Record<string, string>>;
 
 /**
- * Returns a key's value, or the fallback if the key does not exist. An invalid value is reported as refused in the
- * delivery status, and the getter throws `InvalidValueError`.
+ * Returns a key's value, or the fallback if the key does not exist. If the first call for a key finds an invalid
+ * value, it reports that as refused and throws `InvalidValueError`. Later values are checked on arrival.
  */
 export interface Getter<T> {
   (key: string): T | undefined;
@@ -191,8 +209,8 @@ export interface Getter<T> {
  * An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server, and keys are relative
  * to the prefix. Releases are applied atomically. The view keeps the last known values during an outage, while it is
  * denied any of them, and if the cluster has lost its data.
- * A value that cannot be decrypted is reported as refused, and its key keeps the previous value. If there is none, the
- * getters throw `InvalidValueError`.
+ * If a value cannot be decrypted, or converted by a getter that has read its key, the view keeps the whole previous
+ * release and reports the changes as refused, until all values are usable.
  */
 export class View {
   private constructor();
@@ -202,11 +220,12 @@ export class View {
   /** Why the view is STALE or still LOADING, such as an outage or a denial. Undefined while it is LIVE or CLOSED. */
   get failure(): LatchkeyError | undefined;
   /**
-   * Waits for the initial load. The default timeout is 10,000 ms. After a failure, a view without listeners stops
-   * loading until it is used again.
+   * Waits for the initial load. The default timeout is 10,000 ms. After the timeout or a denial, it uses the local
+   * snapshot if there is one. Rejects with `InvalidValueError` if the release has an unusable value. After a failure, a
+   * view without listeners stops loading until it is used again.
    */
   ready(atMost?: number, options?: CallOptions): Promise<this>;
-  /** Returns text, decoded as UTF-8 or as UTF-16 with a BOM, and decrypted if the client has a key. */
+  /** Returns decrypted text, decoded as UTF-8 or as UTF-16 with a BOM. A single line has no final line break. */
   get: Getter<string>;
   /** Returns a safe integer. */
   getInt: Getter<number>;
@@ -216,7 +235,7 @@ export class View {
   getBoolean: Getter<boolean>;
   /** Returns a duration such as `250ms`, `2s`, `5m`, `1h`, `7d` or `PT1M30S` in milliseconds. */
   getDuration: Getter<number>;
-  /** Parses a JSON value, and decrypts its strings if the client has a key. Each call returns a new object. */
+  /** Parses a JSON value, and decrypts its strings. Each call returns a new object. */
   getJson: Getter<unknown>;
   /** Returns a key's raw bytes, which are not decrypted. */
   getBytes(key: string): Uint8Array | undefined;

@@ -3,6 +3,22 @@
 import { inspect } from "node:util";
 
 export const CLIENT_PORT = "clients://"; // marks a client port whose HTTP port has not been discovered yet
+const VARIABLES = "API CA CERT CIPHER_KEY CIPHER_KEY_FILE KEY SCOPE SERVER SNAPSHOT_DIR TOKEN TOKEN_FILE".split(" ");
+
+/** Rejects a variable that is one typo away from one that the client reads. Other programs share the prefix. */
+export function checkVariables() {
+  const forms = (name) => {
+    const text = name.toUpperCase().replace(/[^A-Z0-9]/g, "");
+    return new Set([text, ...(text.length > 3 ? Array.from(text, (_, i) => text.slice(0, i) + text.slice(i + 1)) : [])]);
+  };
+  const valid = [...VARIABLES, "SERVERS"].map((each) => "LATCHKEY_" + each); // the last one is Spring's
+  for (const name of Object.keys(process.env).filter((each) => /^LATCHKEY/i.test(each) && !valid.includes(each))) {
+    for (const stem of [name.slice(8), name.slice(8).replace(/_FILE$/, "")]) {
+      const known = VARIABLES.find((each) => !forms(each).isDisjointFrom(forms(stem)));
+      if (known) throw new TypeError(`unknown environment variable ${name}; did you mean LATCHKEY_${known}?`);
+    }
+  }
+}
 
 /** Normalizes a URL like the CLI does: http:// is optional, and /api/v1 is removed. */
 export function serverUrl(text) {

@@ -54,6 +54,16 @@ export class Cipher {
 }
 
 /**
+ * Takes the place of Cipher.decrypt, so that ciphertext is not mistaken for a password.
+ * @param {string} text
+ */
+export function withoutKey(text) {
+  if (!text.startsWith(CIPHER_PREFIX)) return text;
+  const advice = "set LATCHKEY_CIPHER_KEY_FILE or cipherKeyFile, or cipherPassthrough: true to receive the ciphertext";
+  throw new InvalidValueError(`cannot be decrypted: no encryption key is configured; ${advice}`);
+}
+
+/**
  * Returns undefined if no key is configured.
  * @param {string | undefined} key
  * @param {string | undefined} file

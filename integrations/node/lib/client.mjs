@@ -1,25 +1,28 @@
 // The client: its options, and single reads and writes.
 
 import { hostname } from "node:os";
+import { resolve } from "node:path";
 import { inspect } from "node:util";
-import { checkOptions, milliseconds, splitName } from "./arguments.mjs";
-import { CIPHER_PREFIX, loadCipher } from "./cipher.mjs";
+import { checkOptions, checkVariables, milliseconds, splitName } from "./arguments.mjs";
+import { loadCipher, withoutKey } from "./cipher.mjs";
 import { Cluster } from "./cluster.mjs";
 import { linked, now } from "./concurrency.mjs";
 import { TokenSource } from "./credentials.mjs";
 import { Election } from "./election.mjs";
+import { decodeText } from "./encoding.mjs";
 import { CancelledError, InvalidValueError } from "./errors.mjs";
 import { Lock } from "./lock.mjs";
 import { decodeEntry } from "./values.mjs";
 import { View } from "./view.mjs";
 
 const LOSS_LINES_MAX = 20;
-const OPTIONS = `application caFile certFile cipherKey cipherKeyFile keyFile keyPassword labels logger owner retryTimeout
-  scope sessionTimeout token tokenFile`.split(/\s+/);
+const OPTIONS = `application caFile certFile cipherKey cipherKeyFile cipherPassthrough keyFile keyPassword labels
+  logger owner retryTimeout scope sessionTimeout snapshotDir token tokenFile`.split(/\s+/);
 
 /** What the locks, elections and views of one client share. */
 class Context {
   closed = false;
+  disposed = false;
   /** The functions that close each lease, view and pending call. */
   resources = new Set();
   #cipher;
@@ -28,6 +31,7 @@ class Context {
 
   /** @param {import("../latchkey.mjs").ClientOptions} options */
   constructor(servers, options) {
+    checkVariables();
     const { sessionTimeout = 10_000, retryTimeout = 10_000, labels = {}, logger = console } = options;
     if (!(sessionTimeout > 0 && Number.isFinite(sessionTimeout))) {
       throw new TypeError(`sessionTimeout must be a positive number of milliseconds, but is ${sessionTimeout}`);
@@ -53,12 +57,21 @@ class Context {
     this.application = options.application ?? this.owner;
     this.labels = { ...labels };
     this.#cipher = loadCipher(options.cipherKey, options.cipherKeyFile, ["cipherKey", "cipherKeyFile"]);
+    const { cipherPassthrough = false, snapshotDir = process.env.LATCHKEY_SNAPSHOT_DIR } = options;
+    if (typeof cipherPassthrough !== "boolean") throw new TypeError("cipherPassthrough must be true or false");
+    if (this.#cipher && cipherPassthrough) {
+      throw new TypeError("cipherPassthrough and an encryption key are mutually exclusive");
+    }
     const names = ["LATCHKEY_CIPHER_KEY", "LATCHKEY_CIPHER_KEY_FILE"];
     try {
-      this.#cipher ??= loadCipher(process.env[names[0]] || undefined, process.env[names[1]] || undefined, names);
+      const [key, file] = names.map((name) => process.env[name] || undefined);
+      if (!cipherPassthrough) this.#cipher ??= loadCipher(key, file, names);
     } catch (e) {
       this.#cipherError = e; // the variable can be meant for another program, so locks must still work
     }
+    /** @type {(text: string) => string} */
+    this.decrypt = this.#cipher?.decrypt.bind(this.#cipher) ?? (cipherPassthrough ? String : withoutKey);
+    this.snapshotDir = snapshotDir && resolve(snapshotDir);
   }
 
   /** Returns undefined if no key is configured. Throws if the key in the environment is unusable. */
@@ -110,6 +123,17 @@ class Context {
     const until = now() + this.retryTimeout;
     return this.cancellable(signal, async (stop) => (await this.cluster.call(request, until, stop)).response);
   }
+
+  /** Resolves to a published value as the server sends it, or to null. */
+  async entry(path, key, signal) {
+    const query = new URLSearchParams({ key, consistency: "linearizable" });
+    try {
+      return await this.call({ method: "GET", path: `${path}/value?${query}` }, signal);
+    } catch (e) {
+      if (e?.kind === "not-found") return null;
+      throw e;
+    }
+  }
 }
 
 export class Client {
@@ -144,28 +168,20 @@ export class Client {
 
   async read(name, options) {
     const { signal, decrypt = true } = checkOptions("read()", options, "signal", "decrypt");
-    const cipher = decrypt ? this.#context.cipher() : undefined;
+    if (decrypt) this.#context.cipher();
     const { path, key } = splitName(name, false);
-    const query = new URLSearchParams({ key, consistency: "linearizable" });
-    let entry;
-    try {
-      entry = await this.#context.call({ method: "GET", path: `${path}/value?${query}` }, signal);
-    } catch (e) {
-      if (e?.kind === "not-found") return null;
-      throw e;
-    }
-    const { text, version, fault = "the value is not valid UTF-8; use View.getBytes" } = decodeEntry(entry, cipher);
-    if (text === undefined) throw new InvalidValueError(`${name}: ${fault}`);
-    return { value: text, version };
+    const entry = await this.#context.entry(path, key, signal);
+    if (!entry) return null;
+    const { bytes, text, version, fault } = decodeEntry(entry, decrypt ? this.#context.decrypt : String);
+    const value = decrypt ? text : decodeText(bytes);
+    if (value !== undefined) return { value, version };
+    throw new InvalidValueError(`${name}: ${fault ?? "the value is not valid UTF-8; use View.getBytes"}`);
   }
 
   /** @param {string} text */
   decrypt(text) {
     const cipher = this.#context.cipher();
-    if (!cipher && text.startsWith(CIPHER_PREFIX)) {
-      throw new InvalidValueError("cannot be decrypted: the client has no key; set cipherKeyFile");
-    }
-    return cipher ? cipher.decrypt(text) : text;
+    return cipher ? cipher.decrypt(text) : withoutKey(text);
   }
 
   async publish(name, value, options) {
@@ -187,10 +203,11 @@ export class Client {
   }
 
   [Symbol.asyncDispose]() {
+    this.#context.disposed = true;
     return this.close();
   }
 
   [Symbol.dispose]() {
-    void this.close();
+    void this[Symbol.asyncDispose]();
   }
 }

@@ -22,6 +22,8 @@ export class Cluster {
       clientPorts?.map((port) => CLIENT_PORT + port.trim()) ||
       "http://localhost:8080";
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
+    /** Identifies the cluster among the clients of this process. */
+    this.address = String(this.servers.toSorted());
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
     this.transport = new Transport(loadTls(options), sessionTimeout);
     this.tokens = loadToken(options, Boolean(this.transport.tlsOptions?.cert), warn);
@@ -130,6 +132,19 @@ export class Cluster {
       clearTimeout(idle);
       clearTimeout(limit);
     }
+  }
+
+  /**
+   * Returns a request in a form that a worker thread can send, or nothing if no server is known.
+   * @param {Request} request
+   */
+  detach({ method, path, body, headers: extra, binding = new Binding() }) {
+    const [server] = this.servers;
+    if (server.startsWith(CLIENT_PORT)) return [];
+    const token = binding.select(this.tokens.current);
+    const headers = { "Content-Type": "application/json", ...extra, ...(token && { Authorization: "Bearer " + token.trim() }) };
+    const options = { method, headers, agent: false, autoSelectFamily: true, ...this.transport.tlsOptions };
+    return [{ url: `${server}/api/v1/${path}`, address: this.transport.routes.get(server), options, body: JSON.stringify(body) }];
   }
 
   /** Like `linked`, but also aborts once there is a newer access token than this one. Call `stop` afterwards. */

@@ -1,8 +1,13 @@
 // Leader elections.
 
+import { inspect } from "node:util";
 import { checkOptions, checkSegments } from "./arguments.mjs";
-import { LockTimeoutError, withScopeAdvice } from "./errors.mjs";
-import { acquire, Lease } from "./lease.mjs";
+import { now, sleep } from "./concurrency.mjs";
+import { LockTimeoutError, UnavailableError, withScopeAdvice } from "./errors.mjs";
+import { acquire, Lease, runWith } from "./lease.mjs";
+
+const REJOIN_PAUSE = 1_000; // doubles with each failure in a row
+const REJOIN_PAUSE_MAX = 30_000;
 
 export class Leadership extends Lease {
   get epoch() {
@@ -21,6 +26,24 @@ export class Election {
     checkSegments(name);
     this.#context = context;
     this.name = name;
+  }
+
+  async lead(work, options) {
+    const { signal } = checkOptions("lead()", options, "signal");
+    if (typeof work !== "function") throw new TypeError(`lead requires a function, but got ${typeof work}`);
+    for (let pause = 0; ; ) {
+      const since = now();
+      let term;
+      try {
+        term = await this.campaign({ signal });
+        return await runWith(term, work);
+      } catch (e) {
+        if (!term && !(e instanceof UnavailableError)) throw e;
+        pause = pause && now() - since < REJOIN_PAUSE_MAX ? Math.min(2 * pause, REJOIN_PAUSE_MAX) : REJOIN_PAUSE;
+        this.#context.log("error", `${this.name}: rejoining the election in ${pause / 1000} s: ${inspect(e)}`);
+      }
+      await this.#context.cancellable(signal, (stop) => sleep(pause, stop));
+    }
   }
 
   async campaign(options) {

@@ -3,9 +3,10 @@
 import { randomUUID } from "node:crypto";
 import { inspect } from "node:util";
 import { milliseconds } from "./arguments.mjs";
-import { CLEANUP_TIMEOUT, now, random, register, REQUEST_TIMEOUT, RESPONSE_GRACE, sleep, within } from "./concurrency.mjs";
+import { CLEANUP_TIMEOUT, linked, now, random, register, REQUEST_TIMEOUT, RESPONSE_GRACE, sleep, within } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
+import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
+import { continueInside, ownHolds, PATIENCE, runInside } from "./holds.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
@@ -19,6 +20,7 @@ const CANCEL_MIN_HOLD = { "Latchkey-Cancel-Min-Hold": "true" };
 /** The methods of Lease that only this module calls. */
 const AWAIT_GRANT = Symbol("awaitGrant");
 const ABANDON = Symbol("abandon");
+const RUN = Symbol("run");
 
 export class Lease {
   #context;
@@ -28,23 +30,28 @@ export class Lease {
   #outcome; // the reason for the loss, or "" after a release
   #renewalError;
   #releasing;
+  #hold;
+  #noticed = false; // whether the application has learned of the end, or has a signal or callback for it
   #ended = new AbortController();
   #listeners = new Set();
   #close = () => this.#release("the client was closed");
+  #atExit = { release: () => this.release(), leaveRequests: () => this.#leaveRequests() };
 
-  constructor(context, name, session, sent, binding) {
+  constructor(context, name, session, sent, binding, lock) {
+    this.#hold = { lock, valid: () => this.#valid() };
     this.name = name;
     this.token = 0n;
     this.#context = context;
     this.#session = session;
     this.#binding = binding;
     this.#expiry = sent + context.sessionTimeout * LEASE_SHARE;
-    trackLease(this);
+    trackLease(this.#atExit);
     void this.#keepAlive(sent);
   }
 
   get signal() {
-    this.valid(); // the timer that notices an expiry may not have fired yet
+    this.#noticed = true;
+    this.#valid(); // the timer that notices an expiry may not have fired yet
     return this.#ended.signal;
   }
 
@@ -53,9 +60,9 @@ export class Lease {
   }
 
   remaining() {
-    const left = this.#expiry - now();
-    if (left <= 0) this.#lose(this.#expiryReason());
-    return this.#outcome === undefined ? left : 0;
+    const left = this.#remaining();
+    this.#noticed ||= !left;
+    return left;
   }
 
   ensureValid() {
@@ -64,6 +71,7 @@ export class Lease {
 
   onLost(callback) {
     const remove = register(this.#listeners, callback);
+    this.#noticed = true;
     if (this.#outcome) this.#notify();
     return remove;
   }
@@ -72,31 +80,72 @@ export class Lease {
     return this.#release("");
   }
 
-  [Symbol.asyncDispose]() {
-    return this.release();
+  // A `using` declaration reads these at its start, which shows where the hold begins.
+  get [Symbol.asyncDispose]() {
+    continueInside(this.#hold);
+    return async () => {
+      await this.release();
+      if (!this.#noticed) this.#throwIfLost();
+    };
   }
 
-  [Symbol.dispose]() {
-    void this.release();
+  get [Symbol.dispose]() {
+    continueInside(this.#hold);
+    return () => {
+      void this.release();
+      if (!this.#noticed) this.#throwIfLost();
+    };
+  }
+
+  async [RUN](work) {
+    let result;
+    try {
+      result = await runInside(this.#hold, () => work(this));
+    } finally {
+      await this.release();
+    }
+    this.#throwIfLost();
+    return result;
+  }
+
+  #throwIfLost() {
+    if (this.#outcome) throw this.#ended.signal.reason;
+  }
+
+  #valid() {
+    return this.#remaining() > 0;
+  }
+
+  #remaining() {
+    const left = this.#expiry - now();
+    if (left <= 0) this.#lose(this.#expiryReason());
+    return this.#outcome === undefined ? left : 0;
   }
 
   async #release(reason) {
-    if (this.valid() && this.#end(reason)) this.#releasing = this.#delete(this.#expiry);
+    if (this.#valid() && this.#end(reason)) this.#releasing = this.#delete(this.#expiry);
     await this.#releasing;
   }
 
   /** Ends a lease that the application never received, although a server may have granted the lock. */
   async [ABANDON](hasMinHold) {
-    const wasValid = this.valid() && this.#end("");
+    const wasValid = this.#valid() && this.#end("");
     // An expiry would not cancel the minimum hold, so the retries continue in the background.
     if (hasMinHold) await within(CLEANUP_TIMEOUT, this.#delete(now() + this.#context.sessionTimeout));
     else if (wasValid) await this.#delete(Math.min(this.#expiry, now() + CLEANUP_TIMEOUT));
   }
 
-  #delete(until) {
+  #deletion() {
     const headers = this.token ? {} : CANCEL_MIN_HOLD;
-    const request = { method: "DELETE", path: "leases/" + this.#session, headers, binding: this.#binding };
-    return this.#context.cluster.call(request, until).catch((e) => {
+    return { method: "DELETE", path: "leases/" + this.#session, headers, binding: this.#binding };
+  }
+
+  #leaveRequests() {
+    return this.#valid() && this.#end("") ? this.#context.cluster.detach(this.#deletion()) : [];
+  }
+
+  #delete(until) {
+    return this.#context.cluster.call(this.#deletion(), until).catch((e) => {
       if (!this.token || serverStatus(e) === 410) return;
       this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
     });
@@ -121,7 +170,7 @@ export class Lease {
   #end(reason) {
     if (this.#outcome !== undefined) return false;
     this.#outcome = reason;
-    untrackLease(this);
+    untrackLease(this.#atExit);
     this.#context.resources.delete(this.#close);
     const message = `${this.name} is no longer held: ${reason || "it was released"}`;
     this.#ended.abort(new LeaseLostError(message, 0, reason ? "lost" : "released"));
@@ -151,13 +200,13 @@ export class Lease {
       await sleep(Math.min(due, this.#expiry) - now(), pause.signal, false);
       pause.stop();
       presented = cluster.tokens.current;
-      if (!this.valid()) return;
+      if (!this.#valid()) return;
       const { token } = this; // a response that was in flight during the grant does not list the lock
       try {
         const { response, sent } = await cluster.callHedged(request, this.#expiry, signal, failed);
         if (token && !response.locks.some((lock) => BigInt(lock.token) === token)) {
           this.#lose("it was force-released");
-        } else if (this.valid()) {
+        } else if (this.#valid()) {
           this.#expiry = sent + sessionTimeout * LEASE_SHARE;
           this.#renewalError = undefined;
         }
@@ -180,7 +229,7 @@ export class Lease {
     const { cluster, owner } = this.#context;
     const attempt = randomUUID(); // names the queue entry
     const until = Math.max(end, now()) + RESPONSE_GRACE;
-    for (let rejections = 0; this.valid(); ) {
+    for (let rejections = 0; this.#valid(); ) {
       // The request times out before the server's wait does. The next request with the same attempt resumes the
       // queue position on any server, so a paused server delays the grant only briefly.
       const sent = now();
@@ -192,7 +241,7 @@ export class Lease {
       try {
         const grant = await cluster.attempt(request, timeout, stop, { until, expectTimeout: waitMs >= timeout });
         signal.throwIfAborted();
-        if (this.valid()) {
+        if (this.#valid()) {
           this.token = BigInt(grant.token);
           this.#context.resources.add(this.#close);
           return true;
@@ -218,26 +267,43 @@ export class Lease {
         }
       }
     }
+    // A rejected access token, for example, is not an outage.
+    if (now() >= end && this.#renewalError && !(this.#renewalError instanceof UnavailableError)) throw this.#renewalError;
     return null;
   }
 }
 
-/** Resolves to a lease, or to null if another client still holds the lock after `wait`. */
+/** Runs the work inside the lease's hold, releases it, and rejects if it was lost. */
+export const runWith = (lease, work) => lease[RUN](work);
+
+/** @param {string} name */
+function selfDeadlock(name) {
+  const advice = "locks are not reentrant, so pass the lease along";
+  return new LatchkeyError(`self-deadlock: the caller already holds ${name}; ${advice}`, 0, "self-deadlock");
+}
+
+/** Resolves to a lease, or to null if the lock is still held after `wait`. */
 export function acquire(context, Kind, name, path, options, wait, callerSignal) {
   const start = now();
   const end = start + milliseconds("the timeout", wait);
+  const lock = `${context.cluster.address} ${path}${context.scopePrefix}${name}`;
+  const own = ownHolds(lock);
   return context.cancellable(callerSignal, async (signal) => {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
       const until = Math.min(now() + context.retryTimeout, Math.max(end, start + OPEN_TIME_MIN));
       const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout }, binding: new Binding() };
       const { response, sent } = await context.cluster.callHedged(request, until, signal);
-      const lease = new Kind(context, name, response.lease, sent, request.binding);
+      const lease = new Kind(context, name, response.lease, sent, request.binding, lock);
       if (response.warning) context.log("warn", `waiting for ${name}: ${response.warning}`);
+      const deadlock = linked(signal);
+      const check = () => own.some((hold) => hold.valid()) && deadlock.controller.abort(selfDeadlock(name));
+      const timer = own.length ? setTimeout(check, PATIENCE) : undefined;
       let granted;
       try {
-        granted = await lease[AWAIT_GRANT](path, options, end, signal);
+        granted = await lease[AWAIT_GRANT](path, options, end, deadlock.signal);
       } finally {
+        clearTimeout(timer);
         if (!granted) await lease[ABANDON](options.minHoldMs > 0);
       }
       if (granted !== null) return granted ? lease : null;

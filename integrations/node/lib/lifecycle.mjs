@@ -2,24 +2,23 @@
 
 import processCluster from "node:cluster";
 import { constants } from "node:os";
-import { Worker } from "node:worker_threads";
+import { isMainThread, Worker } from "node:worker_threads";
 import { now, REQUEST_TIMEOUT, RESPONSE_GRACE } from "./concurrency.mjs";
 import { describe } from "./errors.mjs";
 
 const UNWIND_TIME = 10_000; // a process that outlives an uncaught exception by this long has survived it
 
-/** Open leases. They are released when the event loop becomes empty, so that waiters are not delayed. */
+/** Open leases. They are released when the process ends, so that waiters are not delayed. */
 const openLeases = new Set();
 const releaseAll = () => openLeases.forEach((lease) => lease.release());
 
 export function trackLease(lease) {
-  if (!openLeases.size) process.on("beforeExit", releaseAll);
+  observeExit();
   openLeases.add(lease);
 }
 
 export function untrackLease(lease) {
   openLeases.delete(lease);
-  if (!openLeases.size) process.off("beforeExit", releaseAll);
 }
 
 /** Open subscriptions. They report the exit of the process, so that a rollout can distinguish a crash from a stop. */
@@ -28,7 +27,7 @@ const CLEAN_EXIT_CODES = [0, 130, 143]; // success, SIGINT and SIGTERM
 /** @type {NodeJS.Signals[]} */
 const TERMINATION_SIGNALS = process.pid === 1 ? [] : ["SIGINT", "SIGTERM"]; // PID 1 has no default action
 let uncaught = { time: -Infinity, failure: "" };
-let killObserved = false;
+let observing = false;
 let killedByPrimary = false;
 
 /** Whether this is a cluster worker that is stopped by worker.disconnect() or worker.kill(). */
@@ -53,12 +52,24 @@ export function exitFailure(code = process.exitCode) {
   return CLEAN_EXIT_CODES.includes(Number(code ?? 0)) ? "" : `the process exited with status ${code}`;
 }
 
+/** Whether a worker thread or a child process could continue the guarded work while this thread releases its locks. */
+function mayStillWork() {
+  if (!isMainThread || process.getActiveResourcesInfo().includes("ProcessWrap")) return true;
+  const report = /** @type {NodeJS.ProcessReport & {excludeNetwork: boolean}} */ (process.report);
+  const { excludeNetwork } = report;
+  report.excludeNetwork = true; // otherwise it resolves host names
+  const { workers } = /** @type {{workers: unknown[]}} */ (report.getReport());
+  report.excludeNetwork = excludeNetwork;
+  return workers.length > 0;
+}
+
 /**
  * Blocks, because the event loop does not run again once the process is exiting.
  * @param {string} failure
  */
 function leaveNow(failure) {
-  const requests = [...openSubscriptions].flatMap((subscription) => subscription.leaveRequests(failure));
+  const leases = openLeases.size && !mayStillWork() ? openLeases : [];
+  const requests = [...openSubscriptions, ...leases].flatMap((each) => each.leaveRequests(failure));
   if (!requests.length) return;
   const done = new Int32Array(new SharedArrayBuffer(4));
   try {
@@ -94,7 +105,7 @@ function onTermination(signal) {
 }
 
 function listenForTermination() {
-  for (const signal of openSubscriptions.size ? TERMINATION_SIGNALS : []) {
+  for (const signal of TERMINATION_SIGNALS) {
     if (!process.rawListeners(signal).includes(onTermination)) process.prependListener(signal, onTermination);
   }
 }
@@ -114,19 +125,22 @@ function observeKill() {
     }
     return kill.call(process, pid, signal);
   };
-  killObserved = true;
+}
+
+/** The listeners stay, because removing one discards a signal that has arrived but has not been handled yet. */
+function observeExit() {
+  if (observing) return;
+  observing = true;
+  observeKill();
+  process.on("beforeExit", releaseAll).on("exit", onExit).on("uncaughtExceptionMonitor", onUncaught);
+  listenForTermination();
 }
 
 export function trackSubscription(subscription) {
-  if (!killObserved) observeKill();
-  if (!openSubscriptions.size) process.on("exit", onExit).on("uncaughtExceptionMonitor", onUncaught);
+  observeExit();
   openSubscriptions.add(subscription);
-  listenForTermination();
 }
 
 export function untrackSubscription(subscription) {
   openSubscriptions.delete(subscription);
-  if (openSubscriptions.size) return;
-  process.off("exit", onExit).off("uncaughtExceptionMonitor", onUncaught);
-  for (const signal of TERMINATION_SIGNALS) process.off(signal, onTermination);
 }

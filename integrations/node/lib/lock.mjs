@@ -3,7 +3,7 @@
 import { inspect } from "node:util";
 import { checkOptions, checkSegments } from "./arguments.mjs";
 import { LockTimeoutError } from "./errors.mjs";
-import { acquire, Lease } from "./lease.mjs";
+import { acquire, Lease, runWith } from "./lease.mjs";
 
 export class Lock {
   #context;
@@ -33,13 +33,6 @@ export class Lock {
 
   async withLock(work, options = {}) {
     if (typeof work !== "function") throw new TypeError(`withLock requires a function, but got ${typeof work}`);
-    const lease = await this.acquire(checkOptions("withLock()", options, "timeout", "signal"));
-    try {
-      const result = await work(lease);
-      if (lease.signal.reason?.kind === "lost") throw lease.signal.reason;
-      return result;
-    } finally {
-      await lease.release();
-    }
+    return runWith(await this.acquire(checkOptions("withLock()", options, "timeout", "signal")), work);
   }
 }

@@ -49,9 +49,9 @@ export class DeliveryStatus {
   #root;
   #folder;
   #onChange;
-  #received = new Map();
+  #received = new Map(); // the release in use, with its gray deletions
   #values = new Map();
-  #undecryptable = new Map(); // the received value by full key, oldest first
+  #held = []; // the rejections of the changes that are held back
   #rejected = new Map(); // the reason by full key
   #failures = new Map(); // the change number and reason of a listener failure, by full key
   #unhealthy = new Map(); // the gray version and reason of a health report, by full key
@@ -120,37 +120,55 @@ export class DeliveryStatus {
     }
   }
 
-  isKnownFault(key, value) {
-    return sameContent(this.#undecryptable.get(key), value);
+  /** Returns the keys whose values in use the application has refused. */
+  refused() {
+    return [...this.#rejected.keys(), ...this.#failures.keys()];
+  }
+
+  isHoldingBack() {
+    return this.#held.length > 0;
+  }
+
+  /** Checks a change against earlier reads. Returns why it is unusable, or "". */
+  problem(key, value) {
+    return (value && (value.fault ?? this.#uses.get(key)?.problem(value))) ?? "";
+  }
+
+  /**
+   * Reports all changes as refused. Returns whether the report is new.
+   * @param {Map<string, string>} problems
+   */
+  holdBack(received, changed, problems) {
+    const because = shorten(`held back because '${problems.keys().next().value}' is unusable`);
+    const others = changed.filter(([key]) => !problems.has(key)).map(([key]) => [key, because]);
+    const before = JSON.stringify(this.#held);
+    // A long report keeps its end.
+    this.#held = [...others, ...problems].map(([key, reason]) => ({ key, version: received.get(key)?.version ?? -1, reason }));
+    return before !== JSON.stringify(this.#held);
   }
 
   /** Takes the view's new values, and withdraws the reports about those that they replace. */
   update(received, values, changed) {
     this.#received = received;
     this.#values = values;
+    this.#held = [];
     for (const [key, { version }] of this.#unhealthy) {
       if (received.get(key)?.version !== version) this.#unhealthy.delete(key);
-    }
-    for (const key of this.#undecryptable.keys()) {
-      const value = received.get(key);
-      if (!value?.bytes || !this.isKnownFault(key, value)) this.#undecryptable.delete(key);
-    }
-    for (const [key, value] of received) {
-      if (value.fault && !this.#undecryptable.has(key)) this.#undecryptable.set(key, value);
     }
     for (const [key] of changed) {
       this.#rejected.delete(key);
       this.#failures.delete(key);
-      this.#checkChange(key, received.get(key));
+      this.#trackUnread(key, received.get(key));
     }
   }
 
   rejections() {
-    const reasons = new Map([...this.#undecryptable, ...this.#rejected]);
+    const reasons = new Map(this.#rejected);
     for (const [key, { reason }] of [...this.#failures, ...this.#unhealthy]) reasons.set(key, reason);
-    for (const [key, { fault }] of this.#undecryptable) reasons.set(key, fault);
+    for (const { key } of this.#held) reasons.delete(key);
     return [...reasons]
       .map(([key, reason]) => ({ key, version: this.#received.get(key)?.version ?? -1, reason }))
+      .concat(this.#held)
       .sort((a, b) => Number(isGray(a)) - Number(isGray(b))); // rollouts depend on the gray ones
   }
 
@@ -183,16 +201,11 @@ export class DeliveryStatus {
     return remarks;
   }
 
-  /** Checks a change against earlier reads, because the application may read the key only when it starts. */
-  #checkChange(key, value) {
+  #trackUnread(key, value) {
     this.#unread.delete(key);
-    const use = this.#uses.get(key);
     if (!value) {
       if (this.#uses.size > READS_MAX) this.#uses.delete(key);
-    } else if (use) {
-      const problem = !value.fault && use.problem(value);
-      if (problem) this.#rejected.set(key, problem);
-    } else if (value.bytes && key !== this.#root) {
+    } else if (!this.#uses.has(key) && value.bytes && key !== this.#root) {
       this.#unread.add(key);
     }
   }

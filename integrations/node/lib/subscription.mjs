@@ -1,7 +1,6 @@
 // The long-poll protocol of a view.
 
 import { randomUUID } from "node:crypto";
-import { CLIENT_PORT } from "./arguments.mjs";
 import { CLEANUP_TIMEOUT, now, RESPONSE_GRACE } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
 import { decodeEntry, isGray } from "./values.mjs";
@@ -59,15 +58,8 @@ export class Subscription {
    * @param {string} failure
    */
   leaveRequests(failure) {
-    const { servers, tokens, transport } = this.#context.cluster;
-    const token = this.#binding.select(tokens.current);
     const request = this.#lastRequest(failure);
-    if (!request || servers[0].startsWith(CLIENT_PORT)) return [];
-    const { method, path, body } = request;
-    const headers = { "Content-Type": "application/json", ...(token && { Authorization: "Bearer " + token.trim() }) };
-    const options = { method, headers, agent: false, autoSelectFamily: true, ...transport.tlsOptions };
-    const address = transport.routes.get(servers[0]);
-    return [{ url: `${servers[0]}/api/v1/${path}`, address, options, body: JSON.stringify(body) }];
+    return request ? this.#context.cluster.detach(request) : [];
   }
 
   /** @param {string} failure */
@@ -110,12 +102,12 @@ export class Subscription {
 
   #apply(values, changes) {
     const result = changes.length ? new Map(values) : values;
-    const cipher = this.#context.cipher();
+    const { decrypt } = this.#context;
     for (const change of changes) {
       const { key, value, version } = change;
       if (value == null && isGray(change)) result.set(key, { version }); // the application can reject a gray deletion
       else if (value == null) result.delete(key);
-      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) result.set(key, decodeEntry(change, cipher));
+      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) result.set(key, decodeEntry(change, decrypt));
     }
     return result;
   }

@@ -4,7 +4,8 @@ import { CIPHER_PREFIX, parseJson } from "./cipher.mjs";
 import { decodeText } from "./encoding.mjs";
 import { InvalidValueError } from "./errors.mjs";
 
-/** @import { Cipher } from "./cipher.mjs" */
+/** Editors end a file with a line break. */
+const withoutFinalBreak = (text) => text?.match(/^([^\r\n]*)[\r\n]+$/)?.[1] ?? text;
 
 /**
  * @typedef {object} Value
@@ -18,27 +19,27 @@ import { InvalidValueError } from "./errors.mjs";
 /**
  * A JSON document is checked now, so that getJson cannot fail to decrypt it.
  * @param {{value: string, encoding: string, version: number}} entry
- * @param {Cipher | undefined} cipher
+ * @param {(text: string) => string} decrypt
  * @returns {Value}
  */
-export function decodeEntry({ value, encoding, version }, cipher) {
+export function decodeEntry({ value, encoding, version }, decrypt) {
   const bytes = Buffer.from(value, encoding === "utf-8" ? "utf8" : "base64");
   let text = decodeText(bytes);
-  if (!cipher || !text?.includes(CIPHER_PREFIX)) return { bytes, version, text };
+  if (!text?.includes(CIPHER_PREFIX)) return { bytes, version, text: withoutFinalBreak(text) };
   const secrets = [];
-  const decrypt = (each) => {
-    const plaintext = cipher.decrypt(each);
+  const collect = (each) => {
+    const plaintext = decrypt(each);
     if (plaintext !== each) secrets.push(plaintext);
     return plaintext;
   };
   try {
-    text = decrypt(text);
-    parseJson(text, decrypt);
+    text = collect(text);
+    parseJson(text, collect);
   } catch (e) {
     if (e instanceof InvalidValueError) return { bytes, version, fault: e.message };
     if (!(e instanceof SyntaxError || e instanceof RangeError)) throw e; // these mean that the text is not JSON
   }
-  return { bytes, version, text, secrets };
+  return { bytes, version, text: withoutFinalBreak(text), secrets };
 }
 
 /**
@@ -48,7 +49,7 @@ export function decodeEntry({ value, encoding, version }, cipher) {
  */
 export function sameContent(a, b) {
   if (!a || !b || a === b) return a === b;
-  return a.bytes.equals(b.bytes) || (Boolean(a.secrets ?? b.secrets) && a.text === b.text);
+  return a.bytes.equals(b.bytes) || (Boolean(a.secrets?.length || b.secrets?.length) && a.text === b.text);
 }
 
 export const isGray = (entry) => entry.version < -1;

@@ -15,12 +15,14 @@ import {
 } from "./errors.mjs";
 import { exitFailure, isRecycled, trackSubscription, untrackSubscription } from "./lifecycle.mjs";
 import { OrderedListener } from "./listener.mjs";
+import { Snapshot } from "./snapshot.mjs";
 import { DeliveryStatus, REJECTIONS_MAX, REMARK } from "./status.mjs";
 import { Subscription } from "./subscription.mjs";
-import { sameContent } from "./values.mjs";
+import { decodeEntry, isGray, sameContent } from "./values.mjs";
 
 const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy timeouts
 const POLL_MARGIN = 3_000; // additional time for the response to a long poll
+const UNWIND_TIME = 1_000; // for an error that has ended a `using` block to end the process
 const REJECTED_PAUSE_MAX = 16_000; // of a view that the servers keep rejecting
 
 export class View {
@@ -28,8 +30,10 @@ export class View {
   #name;
   #folder;
   #cipher;
-  #received = new Map(); // by full key; replaced, never modified
-  #values = new Map(); // the values in use, without gray deletions
+  #snapshot;
+  #received; // the last delivery by full key; replaced, never modified
+  #release = new Map(); // the last usable delivery
+  #values = new Map(); // the same without gray deletions
   /** @type {string[]} */
   #replacedSecrets = []; // those of the previous values, which listeners also receive
   #texts = Object.freeze({});
@@ -39,6 +43,7 @@ export class View {
   #applying = new Set(); // promises of listeners that are still running
   #loaded = false;
   #closed = false;
+  #disposed = false;
   #liveUntil = 0;
   #error;
   #loggedCauses = new Set(); // statuses and kinds since the view was last live
@@ -57,6 +62,11 @@ export class View {
     this.#status = new DeliveryStatus(this.#name.key, this.#folder, () => this.#report());
     this.#cipher = context.cipher();
     context.requireOpen();
+    if (context.snapshotDir) {
+      const name = [this.#name.namespace, this.#name.key].filter(Boolean).join("/");
+      this.#snapshot = new Snapshot(context.snapshotDir, name, context.decrypt, (line) => context.log("warn", line));
+    }
+    this.#received = this.#snapshot?.values ?? new Map(); // the keys of a snapshot must not vanish either
     this.#ensureRunning();
   }
 
@@ -80,6 +90,7 @@ export class View {
     this.#waiters++;
     await sleep(timeout, wait);
     this.#waiters--;
+    if (!this.#loaded && !this.#closed && !signal?.aborted) this.#loadSnapshot();
     if (this.#loaded) return this;
     const error = this.#error;
     // The caller of view(...).ready() has no reference with which to close the view.
@@ -88,7 +99,8 @@ export class View {
     if (this.#closed) throw new CancelledError(`the view of ${this.prefix} was closed before it was loaded`);
     if (error && !(error instanceof UnavailableError)) throw error;
     const last = error?.message ?? "no server has responded yet";
-    throw new UnavailableError(`${this.prefix} could not be read within ${atMost} ms; last error: ${last}`);
+    const advice = this.#snapshot ? "" : "; to start with the last values during an outage, set LATCHKEY_SNAPSHOT_DIR";
+    throw new UnavailableError(`${this.prefix} could not be read within ${atMost} ms; last error: ${last}${advice}`);
   }
 
   get(key, ...fallback) {
@@ -156,11 +168,12 @@ export class View {
   }
 
   [Symbol.asyncDispose]() {
+    this.#disposed = true;
     return this.close();
   }
 
   [Symbol.dispose]() {
-    void this.close();
+    void this[Symbol.asyncDispose]();
   }
 
   /** @param {unknown} reason */
@@ -183,7 +196,6 @@ export class View {
     use.parsers.set(expected, parse);
     if (!fallback.length) use[parse === String ? "requiredAsText" : "required"] = true;
     if (!value) return fallback[0];
-    if (value.fault) throw new InvalidValueError(`${this.#name.namespace}/${this.#folder}${key}: ${value.fault}`);
     let problem = "is not valid UTF-8; read it with getBytes";
     try {
       if (value.text !== undefined) {
@@ -197,6 +209,48 @@ export class View {
     use.failed = value;
     this.#status.reject(this.#folder + key, value, "the value " + problem);
     throw new InvalidValueError(`${this.#name.namespace}/${this.#folder}${key}: the value ${problem}`);
+  }
+
+  /** Starts from the local snapshot after an outage, a denial or a loss of data. */
+  #loadSnapshot() {
+    const [snapshot, error] = [this.#snapshot, this.#error];
+    if (!snapshot?.values) return;
+    const denied = [401, 403].includes(error?.status) && snapshot.values.size > 0;
+    if (!(denied || !error || error instanceof UnavailableError) || !this.#install(snapshot.values)) return;
+    this.#settled.abort();
+    const cause = error?.message ?? "no server has responded";
+    this.#context.log("warn", `${this.prefix} starts from the local snapshot ${snapshot.file}: ${cause}`);
+  }
+
+  /** Withdraws refused values from the snapshot. Returns the time until the release in use may be saved. */
+  #snapshotDelay() {
+    if (!this.#snapshot || !this.#loaded) return Infinity;
+    const refused = this.#status.refused();
+    this.#snapshot.withdraw(refused, this.#values);
+    return refused.length || this.#applying.size ? Infinity : this.#snapshot.delay(this.#release);
+  }
+
+  #saveLastSnapshot() {
+    if (this.#snapshotDelay() < Infinity && !this.#release.values().some(isGray)) this.#snapshot?.saveNow(this.#release);
+  }
+
+  /** Replaces gray values with the published ones, because a rollback could not reach a snapshot. */
+  async #published(release, stop) {
+    const gray = [...release.keys()].filter((key) => isGray(release.get(key)));
+    if (!gray.length) return release;
+    if (this.#status.isHoldingBack() || now() >= this.#liveUntil) return undefined;
+    const values = new Map(release);
+    const signal = AbortSignal.any([stop, AbortSignal.timeout(POLL_MARGIN)]);
+    try {
+      for (const key of gray) {
+        const entry = await this.#context.entry(this.#name.path, key, signal);
+        if (entry) values.set(key, decodeEntry(entry, this.#context.decrypt));
+        else values.delete(key);
+      }
+    } catch {
+      return undefined; // the snapshot tries again, and the update loop reports an outage
+    }
+    return gray.some((key) => this.#status.problem(key, values.get(key))) ? undefined : values;
   }
 
   /** Sends the delivery status now instead of with the next long poll. */
@@ -225,6 +279,7 @@ export class View {
 
   async #run(stop) {
     const subscription = new Subscription(this.#context, this.#name.path, this.#name.key, (failure) => {
+      this.#saveLastSnapshot();
       if (failure) this.#status.reportUnhealthy(`crashed: ${failure}`);
       const rejected = this.#status.rejections();
       const [key] = this.#received.keys();
@@ -236,6 +291,8 @@ export class View {
     trackSubscription(subscription);
     const { cluster } = this.#context;
     for (let failures = 0, wait = 0, backoff = 0; !stop.aborted; ) {
+      if (this.#snapshotDelay() === 0) await this.#snapshot?.save(this.#release, await this.#published(this.#release, stop));
+      wait = Math.ceil(Math.min(wait, this.#snapshotDelay()));
       const token = cluster.tokens.current;
       const longPoll = wait > 0 ? cluster.untilNewerToken(token, stop) : undefined;
       const signal = longPoll?.signal ?? stop;
@@ -260,8 +317,11 @@ export class View {
         longPoll?.stop();
       }
     }
-    await subscription.leave(exitFailure());
-    untrackSubscription(subscription);
+    this.#saveLastSnapshot();
+    const leave = () => subscription.leave(exitFailure()).then(() => untrackSubscription(subscription));
+    // A `using` block does not reveal whether it has failed, so the exit of the process gets time to report that.
+    if (this.#loaded && (this.#disposed || this.#context.disposed)) setTimeout(leave, UNWIND_TIME).unref();
+    else await leave();
   }
 
   async #failed(cause, failures, stop) {
@@ -278,7 +338,7 @@ export class View {
       this.#context.log("warn", `${this.prefix} ${effect}: ${error.message}`);
     }
     this.#error = error;
-    if (!transient) this.#settled.abort();
+    if (!transient || (error.kind === "data-lost" && this.#snapshot?.values?.size)) this.#settled.abort();
     if (!transient || failures % servers === 0) await sleep(failures > 1 || !transient ? random(500, 1000) : 100, stop);
   }
 
@@ -290,39 +350,54 @@ export class View {
       this.#settled.abort();
       return sleep(POLL_WAIT, stop);
     }
-    this.#liveUntil = now() + POLL_WAIT + 2 * POLL_MARGIN;
-    this.#error = undefined;
+    if (this.#loaded || values !== this.#received) {
+      this.#liveUntil = now() + POLL_WAIT + 2 * POLL_MARGIN;
+      this.#error = undefined;
+    }
     if (this.#loggedCauses.size) this.#context.log("warn", `${this.prefix} is live${this.#loaded ? " again" : ""}`);
     this.#loggedCauses.clear();
-    if (values !== this.#received) this.#install(values);
-    this.#loaded = true;
+    if (values !== this.#received) this.#install((this.#received = values));
     this.#settled.abort();
     if (this.#applying.size) await within(100, Promise.all(this.#applying), stop); // saves a request if they are fast
   }
 
-  #install(received) {
-    this.#received = received;
-    const values = new Map([...received].filter(([, entry]) => entry.bytes));
-    for (const [key, value] of values) {
-      if (!value.fault) continue;
-      if (!this.#status.isKnownFault(key, value)) {
-        this.#context.log("warn", `rejecting ${this.#name.namespace}/${key}: ${value.fault}`);
-      }
-      const previous = this.#values.get(key);
-      if (previous && !previous.fault) values.set(key, previous);
-    }
+  /** Shows all values of a release, or none if one is unusable. Returns whether it did. */
+  #install(release) {
+    const values = new Map([...release].filter(([, entry]) => entry.bytes));
     const changed = [...new Set([...this.#values.keys(), ...values.keys()])]
       .filter((key) => !sameContent(this.#values.get(key), values.get(key)))
       .map((key) => [key, values.get(key)]);
+    const problems = new Map();
+    for (const [key] of changed) {
+      const problem = this.#status.problem(key, release.get(key));
+      if (problem) problems.set(key, problem);
+    }
+    if (problems.size) {
+      const [[key, problem]] = problems;
+      const error = new InvalidValueError(`${this.#name.namespace}/${key}: ${problem}`);
+      if (this.#status.holdBack(release, changed, problems)) {
+        const effect = this.#loaded ? "keeps its previous release" : "cannot be loaded";
+        this.#context.log("warn", `${this.prefix} ${effect}: ${error.message}`);
+      }
+      if (!this.#loaded) this.#error = error;
+      return false;
+    }
     this.#replacedSecrets = changed.flatMap(([key]) => this.#values.get(key)?.secrets ?? []);
+    this.#release = release;
     this.#values = values;
-    this.#status.update(received, values, changed);
+    this.#status.update(release, values, changed);
     for (const [key, value] of changed) {
-      if (value && value.text === undefined && !value.fault) {
+      if (value && value.text === undefined) {
         const name = `${this.#name.namespace}/${key}`;
         this.#context.log("warn", `skipping ${name}: the value is not valid UTF-8; use getBytes`);
       }
     }
+    this.#notify(values, changed);
+    this.#loaded = true;
+    return true;
+  }
+
+  #notify(values, changed) {
     const before = this.#texts;
     const keys = [...values.keys()].filter((key) => key !== this.#name.key && values.get(key).text !== undefined);
     const texts = Object.fromEntries(keys.sort().map((key) => [key.slice(this.#folder.length), values.get(key).text]));

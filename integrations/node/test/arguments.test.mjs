@@ -33,3 +33,21 @@ scenario("prefixes use the same syntax as the CLI", async ({ name, client, publi
   for (const prefix of ["", "/orders", "orders//db", "orders/../db"]) assert.throws(() => client.view(prefix), TypeError);
   await assert.rejects(client.view(name + "/db2").ready(LONG), /is a key/);
 });
+
+scenario("only a misspelled variable is rejected", async ({ connect }) => {
+  const connectWith = (name) => {
+    process.env["LATCHKEY_" + name] = "x";
+    try {
+      return connect();
+    } finally {
+      delete process.env["LATCHKEY_" + name];
+    }
+  };
+  const typos = { SCOP: "SCOPE", TOEKN: "TOKEN", TOKENFILE: "TOKEN_FILE", CA_FILE: "CA", scope: "SCOPE" };
+  for (const [wrong, right] of Object.entries(typos)) {
+    assert.throws(() => connectWith(wrong), new RegExp(`did you mean LATCHKEY_${right}\\?`));
+  }
+  for (const name of "SERVERS SERVER_ID SERVICE_HOST PORT API_PORT PORT_8080_TCP TLS_CA PASSWORD_FILE HOME APP CI".split(" ")) {
+    assert.doesNotThrow(() => connectWith(name), name);
+  }
+});

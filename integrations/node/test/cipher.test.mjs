@@ -32,21 +32,20 @@ function clientWithEnvironment(variables) {
 const delivery = async (name) => JSON.stringify(await api("GET", `namespaces/${name}/delivery`));
 const reported = (name, reason) => until(async () => (await delivery(name)).includes(reason));
 
-scenario("decrypts the shared vectors", async ({ name, connect, states }) => {
+scenario("decrypts the shared vectors", async ({ name, connect, publish }) => {
   const { values, invalidValues } = VECTORS;
-  const changes = [...values, ...invalidValues].map(({ value }, index) => ({ key: String(index), value }));
+  const changes = values.map(({ value }, index) => ({ key: String(index), value }));
   await api("POST", `namespaces/${name}/releases`, { changes });
   const client = connect(API, WITH_KEY);
   const view = await client.view(name).ready(LONG);
   assert.deepEqual(view.snapshot(), { ...values.map((each) => each.plaintext) });
   for (const each of values) assert.equal(client.decrypt(each.value), each.plaintext, each.name);
-  for (const [index, each] of invalidValues.entries()) {
-    const key = String(values.length + index);
+  for (const each of invalidValues) {
+    await publish("bad", each.value);
     const error = { name: "InvalidValueError", message: new RegExp(each.error) };
-    assert.throws(() => view.get(key, "fallback"), error, each.name);
-    await assert.rejects(client.read(`${name}/${key}`), error, each.name);
+    await assert.rejects(client.view(name).ready(LONG), error, each.name);
+    await assert.rejects(client.read(name + "/bad"), error, each.name);
   }
-  await states("refused");
 });
 
 scenario("reads the shared key files", async ({ connect }) => {
@@ -75,12 +74,20 @@ scenario("an unusable key in the environment affects only reads", async ({ name 
   await assert.rejects(client.read(name + "/key"), /mutually exclusive/);
 });
 
-scenario("without a key, encrypted values are unchanged", async ({ name, client, publish, states }) => {
+scenario("without a key, ciphertext is unusable unless it is passed through", async ({ name, client, connect, publish }) => {
+  await publish("key", "old");
+  const view = await client.view(name).ready(LONG);
   await publish("key", UNDECRYPTABLE);
-  assert.equal((await client.view(name).ready(LONG)).get("key"), UNDECRYPTABLE);
-  assert.equal((await client.read(name + "/key")).value, UNDECRYPTABLE);
-  assert.throws(() => client.decrypt(UNDECRYPTABLE), /no key/);
-  await states("applied");
+  await reported(name, "no encryption key");
+  assert.equal(view.get("key"), "old");
+  const starting = client.view(name);
+  await assert.rejects(starting.ready(LONG), /no encryption key/);
+  await assert.rejects(client.read(name + "/key"), /no encryption key/);
+  assert.throws(() => client.decrypt(UNDECRYPTABLE), /no encryption key/);
+  assert.equal((await connect(API, { cipherPassthrough: true }).view(name).ready(LONG)).get("key"), UNDECRYPTABLE);
+  assert.throws(() => connect(API, { ...WITH_KEY, cipherPassthrough: true }), /exclusive/);
+  await publish("key", "new");
+  assert.equal((await starting.ready(LONG)).get("key"), "new");
 });
 
 scenario("getters and reads decrypt", async ({ name, connect, publish }) => {
@@ -109,9 +116,8 @@ scenario("an undecryptable value is rejected and the previous one is kept", asyn
     assert.deepEqual(view.getJson("key"), [1]);
   }
   await publish("other", "1");
-  await until(() => changes.length);
-  await states("applied");
-  assert.match(await delivery(name), /too short/);
+  await reported(name, "held back because 'key' is unusable");
+  assert.deepEqual(changes, []);
   await publish("key", encrypt("[1]"));
   await until(async () => !(await delivery(name)).includes("too short"));
   assert.deepEqual(changes, [{ key: "[1]", other: "1" }]);
@@ -121,8 +127,8 @@ scenario("gray values are decrypted or rejected", async ({ name, connect, publis
   await publish("key", encrypt("1"));
   const view = await connect(API, WITH_KEY).view(name).ready(LONG);
   await startGray(name, { key: "key", value: UNDECRYPTABLE }, { key: "other", value: encrypt("2") });
-  await until(async () => (await grayReports(name)) === "refused key");
-  assert.deepEqual(view.snapshot(), { key: "1", other: "2" });
+  await until(async () => (await grayReports(name)) === "refused key,other");
+  assert.deepEqual(view.snapshot(), { key: "1" });
   await api("DELETE", `namespaces/${name}/gray/1`);
   await states("applied");
 });

@@ -111,6 +111,19 @@ scenario("a rotation keeps the lock, the queue position and the view", async (ap
   assert.deepEqual(app.logged, []);
 });
 
+scenario("a rejected token is not reported as an outage", async (app) => {
+  const rejected = (call) => assert.rejects(call, { name: "LatchkeyError", status: 401, message: /token/ });
+  const waiter = rejected(app.client.lock(app.name).acquire());
+  await until(async () => (await app.queue()).waiting === 1);
+  await app.rotate(0);
+  await until(() => app.view.state === "STALE");
+  await rejected(Promise.reject(app.view.failure));
+  await rejected(app.client.lock(app.name).tryAcquire());
+  await rejected(app.client.view(app.name).ready(LONG));
+  await rejected(app.client.election(app.name).lead(() => {}));
+  await waiter;
+});
+
 scenario("an unusable file changes nothing", async (app) => {
   const contents = { "one line": "", complete: app.first.slice(0, 30), unknown: app.first.slice(0, 12).padEnd(61, "x") };
   for (const problem of [...Object.keys(contents), "cannot read"]) {

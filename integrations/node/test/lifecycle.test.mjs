@@ -54,6 +54,7 @@ scenario("an uncaught error or a failure status is a crash", async ({ name, publ
   const programs = [
     "Promise.reject(new Error())",
     "process.exit(1)",
+    "await using disposed = client; throw new Error()",
     "process.exitCode = 1; await client.close()",
     `process.on("uncaughtException", () => client.close()); setImmediate(() => { throw new Error(); })`,
   ];
@@ -66,4 +67,20 @@ scenario("a crash rejects the gray values", async ({ name, publish }) => {
   await startGray(name, { key: "key", delete: true });
   assert.equal(await runInstance(name, "canary", "throw new Error()"), 1);
   assert.match(await grayReports(name), / key$/);
+});
+
+scenario("the exit releases a lock, unless its work can continue", async ({ name, proxy }) => {
+  for (const [index, [code, released]] of [
+    ["", true],
+    ["process.on('SIGTERM', () => process.exit())", true],
+    ["(await import('node:child_process')).spawn('cat')", false],
+    ["await once(new Worker('setInterval(Date, 99)', { eval: true, execArgv: [] }), 'online')", false],
+  ].entries()) {
+    const requests = [];
+    const url = await proxy((request) => void requests.push(request));
+    const setup = "import { once } from 'node:events'; import { Worker } from 'node:worker_threads'";
+    const hold = `await client.lock("${name}-${index}").acquire(); setInterval(Date, 99); ${code}`;
+    await runInstance(name, "worker", hold, "SIGTERM", { setup, url });
+    assert.equal(requests.some((request) => request.startsWith("DELETE")), released, code);
+  }
 });

@@ -21,3 +21,15 @@ scenario("shared holders exclude only an exclusive one", async ({ name, client, 
   await queued(3);
   await Promise.all([...readers.map((lease) => lease.release()), writer]);
 });
+
+scenario("the end of a using block reports a loss that the application has not noticed", async ({ name, connect }) => {
+  const lose = async (then) => {
+    const client = connect();
+    await using lease = await client.lock(name).acquire();
+    await client.close();
+    then(lease);
+  };
+  await assert.rejects(lose(() => {}), { name: "LeaseLostError" });
+  await assert.rejects(lose((lease) => lease.ensureValid()), { name: "LeaseLostError" }); // not a SuppressedError
+  await lose((lease) => assert.ok(!lease.valid()));
+});

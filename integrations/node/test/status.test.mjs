@@ -35,10 +35,13 @@ scenario("a gray deletion needs a fallback", async ({ name, connect, publish }) 
   view.getInt("optional", undefined);
   view.get("text");
   await api("POST", `namespaces/${name}/gray`, { labels, changes: keys.map((key) => ({ key, delete: true })) });
+  await until(async () => (await grayReports(name)) === "refused optional,required,text");
+  assert.equal(view.getInt("required"), 1);
+  await api("DELETE", `namespaces/${name}/gray/1`);
+  await startGray(name, ...keys.slice(1).map((key) => ({ key, delete: true })));
   const listed = async (field) =>
-    String((await api("GET", `namespaces/${name}/gray/1`)).clients[0][field].map((each) => each.key));
-  await until(async () => (await listed("refused")) === "required");
-  assert.equal(await listed("unconfirmed"), "text");
+    String((await api("GET", `namespaces/${name}/gray/2`)).clients[0][field].map((each) => each.key));
+  await until(async () => (await listed("unconfirmed")) === "text");
   assert.equal(view.get("text"), undefined);
   await until(async () => !(await listed("unconfirmed")));
 });

@@ -1,6 +1,6 @@
 // Tests the update loop and listeners of views.
 import assert from "node:assert/strict";
-import { LONG, scenario, status, until } from "./support.mjs";
+import { api, LONG, scenario, status, until } from "./support.mjs";
 
 scenario("an async listener delays the acknowledgment, and can reject the change", async ({ name, client, publish, states }) => {
   const view = await client.view(name).ready(LONG);
@@ -37,4 +37,23 @@ scenario("a rejected view backs off, and recovers", async ({ name, connect, prox
   const view = connect(url).view(name);
   await until(() => view.state === "LIVE");
   assert.ok(times[3] - times[2] > 1_900);
+});
+
+scenario("an unusable value holds back the whole release", async ({ name, client, publish, states }) => {
+  const release = (...changes) => api("POST", `namespaces/${name}/releases`, { changes });
+  const listed = async (field) => (await api("GET", `namespaces/${name}/delivery`)).clients[0][field].map(({ key }) => key);
+  await release({ key: "user", value: "ann" }, { key: "pool", value: "30" }, { key: "old", value: "1" });
+  const view = await client.view(name).ready(LONG);
+  const seen = [];
+  view.onChange((before, now) => seen.push(now));
+  view.getInt("pool", 20);
+  await release({ key: "user", value: "ben" }, { key: "pool", value: "3O" }, { key: "old", delete: true });
+  await states("refused");
+  await publish("later", "1");
+  await until(async () => String(await listed("refused")) === "later");
+  assert.deepEqual([view.getInt("pool", 20), view.get("user"), view.get("old"), seen], [30, "ann", "1", []]);
+  await publish("pool", "40");
+  await states("applied");
+  assert.deepEqual(seen, [{ later: "1", pool: "40", user: "ben" }]);
+  assert.deepEqual(await listed("others"), []);
 });

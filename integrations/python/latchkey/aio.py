@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 import concurrent.futures
 import contextlib
+import contextvars
 import functools
 import inspect
 import os
 import threading
-from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union
+from typing import Any, Awaitable, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union
 
 from .client import Client, Entry
-from .concurrency import _CANCEL_LATENCY, _T, _submit
-from .election import Election, Leader
+from .concurrency import _CANCEL_LATENCY, _T, _sleep, _submit
+from .election import Election, Leader, _Rejoining
+from .errors import UnavailableError
+from .holds import _record, _served_task
 from .lease import Lease
 from .lifecycle import _failure, _failure_at_close
 from .listener import _OrderedListener
@@ -26,7 +29,9 @@ _A = TypeVar("_A", bound="AsyncLease")
 async def _in_thread(work: Callable[[threading.Event], _T]) -> _T:
     """Runs blocking work on a thread. Cancelling the task stops the work and releases a lease that it has acquired."""
     cancel = threading.Event()
-    future = _submit("call", lambda: work(cancel))
+    context = contextvars.copy_context()
+    context.run(_served_task.set, asyncio.current_task())
+    future = _submit("call", lambda: context.run(work, cancel))
 
     def undo() -> None:
         result = None if future.exception() else future.result()
@@ -65,6 +70,8 @@ class AsyncClient:
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
+        cipher_passthrough: bool = False,
+        snapshot_dir: Union[str, os.PathLike[str], None] = None,
     ) -> None:
         self._client = Client(
             servers,
@@ -82,6 +89,8 @@ class AsyncClient:
             labels=labels,
             cipher_key_file=cipher_key_file,
             cipher_key=cipher_key,
+            cipher_passthrough=cipher_passthrough,
+            snapshot_dir=snapshot_dir,
         )
 
     @property
@@ -141,6 +150,8 @@ class AsyncLease:
         #: The fencing token, which increases with each grant of the lock.
         self.token = lease.token
         self._lease = lease
+        lease._thread = threading.current_thread()
+        _record(lease._hold, in_block=False)
 
     def valid(self) -> bool:
         """See Lease.valid."""
@@ -164,10 +175,11 @@ class AsyncLease:
         await _in_thread(lambda _: self._lease.release())
 
     async def __aenter__(self: _A) -> _A:
+        self._lease.__enter__()
         return self
 
-    async def __aexit__(self, *_: Any) -> None:
-        await self.release()
+    async def __aexit__(self, failure: Optional[Type[BaseException]], *_: Any) -> None:
+        await _in_thread(lambda _: self._lease.__exit__(failure))
 
 
 def _on_running_loop(callback: Callable[..., Any]) -> Callable[..., concurrent.futures.Future[None]]:
@@ -199,8 +211,7 @@ class AsyncLock:
         return None if lease is None else AsyncLease(lease)
 
     async def __aenter__(self) -> AsyncLease:
-        self._lock._require_not_held(self._entered.get(asyncio.current_task(), []), "task")
-        lease = await self.acquire()
+        lease = await (await self.acquire()).__aenter__()
         self._entered.setdefault(asyncio.current_task(), []).append(lease._lease)
         return lease
 
@@ -234,6 +245,23 @@ class AsyncElection:
     def __init__(self, election: Election) -> None:
         self.name = election.name
         self._election = election
+
+    async def lead(self, work: Callable[[AsyncLeadership], Awaitable[_T]]) -> _T:
+        """See Election.lead. The work is a coroutine function."""
+        rejoining, client = _Rejoining(self.name), self._election._client
+        while True:
+            term = None
+            try:
+                term = await self.campaign()
+                async with term:
+                    result = await work(term)
+                    term._lease._raise_if_lost()
+                return result
+            except Exception as e:
+                if not term and not isinstance(e, UnavailableError):
+                    raise
+                pause = rejoining.pause_after(e)
+            await _in_thread(lambda cancel: _sleep(pause, lambda: client._closed or cancel.is_set()))
 
     async def campaign(self, timeout: Optional[float] = None) -> AsyncLeadership:
         """See Election.campaign."""

@@ -3,10 +3,27 @@
 from __future__ import annotations
 
 import math
+import os
 import re
-from typing import Optional, Tuple
+from typing import Optional, Set, Tuple
 
 _CLIENT_PORT = "clients://"  # marks a client port whose HTTP port has not been discovered yet
+_VARIABLES = "API CA CERT CIPHER_KEY CIPHER_KEY_FILE KEY SCOPE SERVER SNAPSHOT_DIR TOKEN TOKEN_FILE".split()
+
+
+def _check_variables() -> None:
+    """Rejects a variable that is one typo away from one that the client reads. Other programs share the prefix."""
+
+    def forms(name: str) -> Set[str]:
+        text = re.sub("[^A-Z0-9]", "", name.upper())
+        return {text, *(text[:i] + text[i + 1 :] for i in range(len(text) if len(text) > 3 else 0))}
+
+    for name in os.environ.keys() - {"LATCHKEY_" + each for each in [*_VARIABLES, "SERVERS"]}:  # that is Spring's
+        rest = name[8:] if name.upper().startswith("LATCHKEY") else ""
+        for stem in (rest, re.sub("_FILE$", "", rest)) if rest else ():
+            for known in _VARIABLES:
+                if forms(stem) & forms(known):
+                    raise ValueError(f"unknown environment variable {name}; did you mean LATCHKEY_{known}?")
 
 
 def _server_url(text: str) -> str:

@@ -15,6 +15,8 @@ _CIPHER_PREFIX = "{cipher}"
 _NONCE_BYTES = 12
 _TAG_BYTES = 16
 
+_Decrypt = Callable[[str], str]
+
 
 class _Cipher:
     """Decrypts the format of the Java client's AesCipher: the Base64 of a nonce, AES-GCM ciphertext and its tag."""
@@ -50,6 +52,20 @@ class _Cipher:
         raise InvalidValueError(
             "cannot be decrypted: the value was encrypted with a different key, or has been modified"
         )
+
+
+def _pass_through(text: str) -> str:
+    return text
+
+
+def _without_key(text: str) -> str:
+    """Takes the place of _Cipher.decrypt, so that ciphertext is not mistaken for a password."""
+    if text.startswith(_CIPHER_PREFIX):
+        raise InvalidValueError(
+            "cannot be decrypted: no encryption key is configured; set LATCHKEY_CIPHER_KEY_FILE or cipher_key_file,"
+            " or cipher_passthrough=True to receive the ciphertext"
+        )
+    return text
 
 
 def _load_cipher(key: Optional[str], file: Union[str, os.PathLike[str], None], names: List[str]) -> Optional[_Cipher]:

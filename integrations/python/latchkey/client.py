@@ -10,15 +10,16 @@ import time
 from typing import Any, Dict, Iterable, Mapping, NamedTuple, Optional, Union
 from urllib.parse import quote, urlencode
 
-from .arguments import _CLIENT_PORT, _scope_prefix, _seconds, _server_url, _split_name
-from .cipher import _CIPHER_PREFIX, _Cipher, _load_cipher
+from .arguments import _CLIENT_PORT, _check_variables, _scope_prefix, _seconds, _server_url, _split_name
+from .cipher import _Cipher, _Decrypt, _load_cipher, _pass_through, _without_key
 from .cluster import _Cluster
 from .concurrency import _Cancelled, _never
 from .credentials import _TokenSource, _load_tls, _load_token
 from .election import Election
+from .encoding import _decode_text
 from .errors import InvalidValueError, LatchkeyError, _log
 from .lease import Lease
-from .lifecycle import _close_all, _failure, _failure_at_close, _open_leases, _open_views
+from .lifecycle import _close_all, _failure, _failure_at_close, _handle_termination, _open_leases, _open_views
 from .lock import Lock
 from .transport import _Request, _Transport
 from .values import _Value
@@ -69,9 +70,14 @@ class Client:
     application: application name in the delivery status. Default: the instance name
     labels: labels by which gray releases can select this instance, such as {"zone": "a"}
     cipher_key_file, cipher_key: Base64 keys that decrypt {cipher} values, in a file or as text. They require the
-        cryptography package. Default: $LATCHKEY_CIPHER_KEY_FILE or $LATCHKEY_CIPHER_KEY, then no decryption
+        cryptography package. Default: $LATCHKEY_CIPHER_KEY_FILE or $LATCHKEY_CIPHER_KEY
+    cipher_passthrough: return {cipher} values as published, for an application that decrypts them itself. Otherwise
+        they are unusable without a key.
+    snapshot_dir: directory for local snapshots, with which views start during an outage; "" for none. Default:
+        $LATCHKEY_SNAPSHOT_DIR
 
-    Raises ValueError if a token or certificate file is unusable, also one from the environment.
+    Raises ValueError if a token or certificate file is unusable, also one from the environment, and if one of these
+    environment variables is misspelled.
     """
 
     def __init__(
@@ -92,7 +98,10 @@ class Client:
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
+        cipher_passthrough: bool = False,
+        snapshot_dir: Union[str, os.PathLike[str], None] = None,
     ) -> None:
+        _check_variables()
         servers = servers or os.environ.get("LATCHKEY_API")
         if not servers and os.environ.get("LATCHKEY_SERVER"):
             servers = [_CLIENT_PORT + each.strip() for each in os.environ["LATCHKEY_SERVER"].split("/")[0].split(",")]
@@ -100,6 +109,7 @@ class Client:
         urls = [_server_url(each) for each in (servers.split(",") if isinstance(servers, str) else servers)]
         if not 0 < session_timeout < math.inf:
             raise ValueError(f"session_timeout must be positive and finite, but is {session_timeout}")
+        self._address = frozenset(urls)
         self._scope_prefix = _scope_prefix(os.environ.get("LATCHKEY_SCOPE", "") if scope is None else scope)
         self.session_timeout = session_timeout
         self._loss_log = _LossLog()
@@ -117,12 +127,19 @@ class Client:
         self._cluster = _Cluster(urls, tokens, _Transport(tls, client_port_tls, session_timeout))
         self._cipher = _load_cipher(cipher_key, cipher_key_file, ["cipher_key", "cipher_key_file"])
         self._cipher_error: Optional[Exception] = None
-        if not self._cipher:
+        if self._cipher and cipher_passthrough:
+            raise ValueError("cipher_passthrough and an encryption key are mutually exclusive")
+        if not self._cipher and not cipher_passthrough:
             names = ["LATCHKEY_CIPHER_KEY", "LATCHKEY_CIPHER_KEY_FILE"]
             try:
                 self._cipher = _load_cipher(os.environ.get(names[0]) or None, os.environ.get(names[1]) or None, names)
             except (ValueError, ImportError) as e:
                 self._cipher_error = e  # the variable can be meant for another program, so locks must still work
+        keyless = _pass_through if cipher_passthrough else _without_key
+        self._decrypt: _Decrypt = self._cipher.decrypt if self._cipher else keyless
+        directory = os.environ.get("LATCHKEY_SNAPSHOT_DIR", "") if snapshot_dir is None else os.fspath(snapshot_dir)
+        self._snapshot_dir = directory and os.path.abspath(directory)
+        _handle_termination()  # the threads that acquire locks or open views may be unable to do so
 
     @property
     def token(self) -> Optional[str]:
@@ -162,7 +179,7 @@ class Client:
     def read(self, key: str, *, decrypt: bool = True) -> Optional[Entry]:
         """Returns the published text of NAMESPACE/KEY, or None. The read is linearizable and ignores gray releases.
 
-        decrypt: pass False to get an encrypted value as published, for example to publish it under another key
+        decrypt: pass False to get the text as published, with its ciphertext and line breaks, for example to copy it
         """
         return self._read(key, decrypt, _never)
 
@@ -172,9 +189,7 @@ class Client:
         Raises InvalidValueError if the value cannot be decrypted, also because the client has no key.
         """
         cipher = self._checked_cipher()
-        if not cipher and text.startswith(_CIPHER_PREFIX):
-            raise InvalidValueError("cannot be decrypted: the client has no key; set cipher_key_file")
-        return cipher.decrypt(text) if cipher else text
+        return cipher.decrypt(text) if cipher else _without_key(text)
 
     def publish(
         self, key: str, value: Union[str, bytes], *, if_version: Optional[int] = None, comment: str = ""
@@ -213,17 +228,24 @@ class Client:
             raise self._cipher_error.with_traceback(None)
         return self._cipher
 
-    def _read(self, name: str, decrypt: bool, cancelled: _Cancelled) -> Optional[Entry]:
-        cipher = self._checked_cipher() if decrypt else None
-        namespace, key = _split_name(name, is_prefix=False)
+    def _entry(self, namespace: str, key: str, cancelled: _Cancelled) -> Any:
         query = urlencode({"key": key, "consistency": "linearizable"})
         try:
-            found = self._call(_Request("GET", f"namespaces/{quote(namespace, safe='')}/value?{query}"), cancelled)
+            return self._call(_Request("GET", f"namespaces/{quote(namespace, safe='')}/value?{query}"), cancelled)
         except LatchkeyError as e:
             if e.kind == "not-found":
                 return None
             raise
-        value = _Value.of(found, cipher)
+
+    def _read(self, name: str, decrypt: bool, cancelled: _Cancelled) -> Optional[Entry]:
+        if decrypt:
+            self._checked_cipher()
+        found = self._entry(*_split_name(name, is_prefix=False), cancelled)
+        if found is None:
+            return None
+        value = _Value.of(found, self._decrypt if decrypt else _pass_through)
+        if not decrypt:
+            value = value._replace(text=_decode_text(value.data))
         if value.text is None:
             problem = value.fault or "the value is not valid UTF-8; read it with View.get_bytes"
             raise InvalidValueError(f"{name}: {problem}")

@@ -14,7 +14,8 @@ from .concurrency import _CLEANUP_TIMEOUT, _REQUEST_TIMEOUT, _RESPONSE_GRACE, _C
 from .credentials import _TOKEN_CHECK_INTERVAL, _Binding
 from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError
 from .errors import _log, _raise_if_scope_is_missing, _server_status
-from .lifecycle import _open_leases
+from .holds import _DeadlockCheck, _Hold, _record
+from .lifecycle import _handle_termination, _open_leases
 from .transport import _Request
 
 if TYPE_CHECKING:
@@ -33,10 +34,11 @@ _L = TypeVar("_L", bound="Lease")
 class Lease:
     """A held lock. Any thread can use and release the lease, but it is not valid in a forked child process.
 
-    To stay safe if this process pauses, send the fencing token with each write.
+    To stay safe if this process pauses, send the fencing token with each write. `with lease` releases it, and raises
+    LeaseLostError at the end if it was lost and the application has not noticed that through one of its methods.
     """
 
-    def __init__(self, client: Client, name: str, session: str, sent: float, binding: _Binding) -> None:
+    def __init__(self, client: Client, name: str, session: str, sent: float, binding: _Binding, hold: _Hold) -> None:
         self.name = name
         #: The fencing token, which increases with each grant of the lock.
         self.token = 0
@@ -47,6 +49,9 @@ class Lease:
         self._validity = self._ttl * _LEASE_SHARE
         self._expiry = sent + self._validity
         self._process = os.getpid()
+        self._hold = hold._replace(valid=self._is_valid)
+        self._thread: threading.Thread = threading.current_thread()  # the one that requested it
+        self._noticed = False  # whether the application has learned of the end, or has a callback for a loss
         self._has_min_hold = False
         self._outcome: Optional[str] = None  # the reason for the loss, or "" after a release
         self._renewal_error: Optional[LatchkeyError] = None
@@ -62,12 +67,15 @@ class Lease:
 
     def remaining(self) -> float:
         """How long the lease stays valid without another server response, or 0 if it is invalid."""
-        return 0 if self._reason() is not None else max(0, self._expiry - time.monotonic())
+        left = self._remaining()
+        self._noticed |= not left
+        return left
 
     def ensure_valid(self) -> None:
         """Raises LeaseLostError unless the lease is valid."""
         reason = self._reason()
         if reason is not None:
+            self._noticed = True
             raise LeaseLostError(f"{self.name} is no longer held: {reason or 'it was released'}")
 
     def on_lost(self, callback: Callable[[str], Any]) -> Callable[[], None]:
@@ -75,6 +83,7 @@ class Lease:
 
         Returns a function that removes the callback.
         """
+        self._noticed = True
         if self._reason() is None:
             with self._lock:
                 if self._outcome is None:
@@ -88,10 +97,17 @@ class Lease:
         self._release("")
 
     def __enter__(self: _L) -> _L:
+        _record(self._hold, in_block=True)
         return self
 
-    def __exit__(self, *_: Any) -> None:
-        self.release()
+    def __exit__(self, failure: Optional[Type[BaseException]], *_: Any) -> None:
+        self._release_after_block(failure is not None or self._noticed)
+
+    def _is_valid(self) -> bool:
+        return self._remaining() > 0
+
+    def _remaining(self) -> float:
+        return 0 if self._reason() is not None else max(0, self._expiry - time.monotonic())
 
     def _reason(self) -> Optional[str]:
         """Returns None while the lease is valid, "" after a release, and otherwise the reason for the loss."""
@@ -165,12 +181,15 @@ class Lease:
         if self._heartbeat is not threading.current_thread():
             self._heartbeat.join(_CLEANUP_TIMEOUT)
 
-    def _release_after_block(self, failed: bool) -> None:
-        """Reports a loss at the end of a critical section, unless another exception is propagating."""
-        lost = self._reason()
-        self.release()
-        if lost and not failed:
+    def _raise_if_lost(self) -> None:
+        if self._reason():
             self.ensure_valid()
+
+    def _release_after_block(self, quiet: bool) -> None:
+        """Reports a loss at the end of a critical section."""
+        self.release()
+        if not quiet:
+            self._raise_if_lost()
 
     def _keep_alive(self) -> None:
         request = _Request("PUT", f"leases/{self._session}/keep-alive", binding=self._binding)
@@ -185,7 +204,7 @@ class Lease:
                 response, sent = cluster.call_hedged(request, self._expiry, self._ended.is_set, self._failed)
                 if token and not any(int(lock["token"]) == token for lock in response["locks"]):
                     self._lose("it was force-released")
-                elif self.valid():
+                elif self._is_valid():
                     self._expiry, self._renewal_error = sent + self._validity, None
                     pause = sent + self._ttl / 3 - time.monotonic()
             except (UnavailableError, CancelledError):
@@ -200,11 +219,11 @@ class Lease:
 
     def _await_heartbeat(self, pause: float, presented: Optional[str]) -> bool:
         """Returns whether the lease is valid. A new secret ends the pause, so that the lease moves to it."""
-        due = time.monotonic() + min(pause, self.remaining())
+        due = time.monotonic() + min(pause, self._remaining())
         while not self._ended.wait(max(0, min(due - time.monotonic(), _TOKEN_CHECK_INTERVAL))):
             if time.monotonic() >= due or self._client._cluster.has_newer_token(presented):
                 break
-        return self.valid()
+        return self._is_valid()
 
     def _failed(self, error: LatchkeyError) -> None:
         if time.monotonic() < self._expiry - 0.01:  # a later timeout was caused by the expiry, or by a pause
@@ -216,7 +235,7 @@ class Lease:
         attempt = os.urandom(16).hex()  # names the queue entry
         until = max(end, time.monotonic()) + _RESPONSE_GRACE
         rejections = 0  # consecutive
-        while self.valid():
+        while self._is_valid():
             sent = time.monotonic()
             # The request times out before the server's wait does. The next request with the same attempt resumes
             # the queue position on any server, so a paused server delays the grant only briefly.
@@ -228,7 +247,7 @@ class Lease:
             request = _Request("POST", path + name, body, binding=self._binding, headers=(_MANAGED_LEASE,))
             try:
                 grant = self._client._cluster.attempt(
-                    request, timeout, lambda: cancelled() or not self.valid(), until, expect_timeout=wait >= timeout
+                    request, timeout, lambda: cancelled() or not self._is_valid(), until, expect_timeout=wait >= timeout
                 )
             except UnavailableError as e:
                 last_attempt = until - 0.2
@@ -251,20 +270,33 @@ class Lease:
                     _raise_if_scope_is_missing(e, self._client._scope_prefix)
                     raise
                 continue
-            if self.valid():
+            if self._is_valid():
                 self.token = int(grant["token"])
                 return True
         return None
 
 
 def _acquire(
-    client: Client, kind: Type[_L], name: str, path: str, options: Dict[str, Any], wait: float, cancelled: _Cancelled
+    client: Client,
+    kind: Type[_L],
+    name: str,
+    path: str,
+    options: Dict[str, Any],
+    wait: float,
+    cancelled: _Cancelled,
+    is_try: bool = False,
 ) -> Optional[_L]:
-    """Returns a lease, or None if another client still holds the lock after `wait`."""
+    """Returns a lease, or None if the lock is still held after `wait`."""
 
     def stopped() -> bool:
         return client._closed or cancelled()
 
+    _handle_termination()
+    hold = _Hold((client._address, client._scope_prefix, path, name), client, options.get("shared", False), bool)
+    deadlock = _DeadlockCheck(hold.lock)
+    nested = f"self-deadlock: the caller already holds {name}; locks are not reentrant, so pass the lease along"
+    if not is_try and deadlock.is_certain(client, hold.shared):
+        raise RuntimeError(nested)
     start = time.monotonic()
     end = start + wait
     while True:
@@ -273,20 +305,25 @@ def _acquire(
         binding = _Binding()
         request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)}, binding=binding)
         response, sent = client._cluster.call_hedged(request, until, stopped)
-        lease = kind(client, name, str(response["lease"]), sent, binding)
+        lease = kind(client, name, str(response["lease"]), sent, binding, hold)
         if "warning" in response:
             _log.warning("waiting for %s: %s", name, response["warning"])
         try:
-            granted = lease._await_grant(path, options, end, stopped)
+            granted = lease._await_grant(path, options, end, lambda: stopped() or deadlock.is_evident())
             if stopped():
                 raise CancelledError(f"the wait for {name} was cancelled, or the client was closed")
-        except BaseException:
+        except BaseException as e:
             lease._abandon()
+            if isinstance(e, CancelledError) and not stopped():
+                raise RuntimeError(nested) from None
             raise
         if granted:
+            _record(lease._hold, in_block=False)
             return lease
         lease._abandon()
         if granted is False:
             return None
         if time.monotonic() >= end:
+            if lease._renewal_error and not isinstance(lease._renewal_error, UnavailableError):
+                raise lease._renewal_error  # such as a rejected access token, which is not an outage
             raise UnavailableError(f"the session expired while waiting for {name}: {lease._reason()}")

@@ -7,16 +7,19 @@ import builtins
 import contextlib
 import dis
 import functools
+import gc
 import inspect
 import os
 import signal
 import sys
 import threading
+import time
 import traceback
+import warnings
 from types import FrameType
 from typing import TYPE_CHECKING, Any, Callable, List, Optional, Set, Tuple
 
-from .concurrency import _REQUEST_TIMEOUT, _start
+from .concurrency import _REQUEST_TIMEOUT, _RESPONSE_GRACE, _start
 from .transport import _pool
 
 if TYPE_CHECKING:
@@ -81,17 +84,66 @@ def _failure_at_close() -> Optional[str]:
     return None if _failure(sys.exc_info()[1]) else ""
 
 
+def _has_children() -> bool:
+    try:
+        os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)
+    except (ChildProcessError, AttributeError):  # not every platform has this function
+        return False
+    return True
+
+
+def _release_at_exit(exiting: threading.Thread) -> None:
+    """Releases the locks of a process that is about to end, but not before the code that they guard has stopped."""
+    leases = list(_open_leases)
+    if not leases or _has_children():  # a child process can continue the work, so the leases must expire
+        return
+    others = [each for each in threading.enumerate() if each is not exiting and not each.name.startswith("latchkey ")]
+    has_greenlets = "gevent" in sys.modules or "eventlet" in sys.modules
+    if not others and not has_greenlets and all(lease._thread is exiting for lease in leases if lease.token):
+        for lease in leases:
+            lease._release("")
+        return
+    # Nothing can stop the other threads, so a child process waits for the end of this one.
+    parent = os.getpid()
+    with contextlib.suppress(AttributeError, OSError, RuntimeError), warnings.catch_warnings():  # cannot fork
+        warnings.simplefilter("ignore", DeprecationWarning)  # about the threads
+        if os.fork() == 0:
+            _release_after(parent, leases)
+
+
+def _release_after(parent: int, leases: List[Lease]) -> None:
+    try:
+        signal.signal(signal.SIGALRM, signal.SIG_DFL)
+        signal.alarm(int(_REQUEST_TIMEOUT))  # even if a thread of the parent held a lock that this process needs
+        for number in (signal.SIGTERM, signal.SIGINT):
+            signal.signal(number, signal.SIG_IGN)
+        gc.disable()  # the parent's objects would close descriptors whose numbers are reused
+        os.closerange(3, 65536)  # frees the parent's ports and connections
+        while os.getppid() == parent:
+            time.sleep(0.01)
+        for lease in leases:
+            lease._delete(time.monotonic() + _RESPONSE_GRACE, used=True)
+    finally:
+        os._exit(0)
+
+
+def _at_exit() -> None:
+    _close_all([], list(_open_views), "", _exit_failure())
+    _release_at_exit(threading.current_thread())
+
+
 def _report_exit(failure: str) -> None:
-    """Reports an exit that skips the atexit handlers."""
-    views = list(_open_views)
+    """Reports an exit that skips the atexit handlers, and releases the locks."""
+    views, exiting = list(_open_views), threading.current_thread()
 
     def report() -> None:
         for view in views:
             view._request_close(failure)
         for view in views:
             view._leave()
+        _release_at_exit(exiting)
 
-    if views:
+    if views or _open_leases:
         # An interrupted thread may hold a lock that closing needs, so another thread closes the views.
         with contextlib.suppress(RuntimeError):  # Python 3.12 cannot start threads during interpreter shutdown
             _start("exit", report).join(_REQUEST_TIMEOUT / 2)
@@ -103,7 +155,7 @@ def _is_fatal(number: int) -> bool:
 
 
 def _on_termination(number: int, _frame: Any) -> None:
-    """Reports a clean exit, so that a deployment does not look like a crash, and then terminates as by default."""
+    """Reports a clean exit and releases the locks, and then terminates as by default."""
     if signal.getsignal(number) is not _on_termination:
         return  # called by the application's handler, which has replaced this one
     signal.signal(number, signal.SIG_DFL)
@@ -198,6 +250,6 @@ if type(getattr(builtins, "exit", None)).__name__ == "Quitter":
 _observe(os, "_exit", _before_immediate_exit)
 _observe(os, "kill", lambda pid, number: _before_signal(number, pid))
 _observe(signal, "raise_signal", _before_signal)
-atexit.register(lambda: _close_all(list(_open_leases), list(_open_views), "", _exit_failure()))
+atexit.register(_at_exit)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_parent=_after_fork_in_parent, after_in_child=_after_fork)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import threading
-from typing import TYPE_CHECKING, Any, Iterable, Optional, Type
+from typing import TYPE_CHECKING, Any, Optional, Type
 
 from .arguments import _check_segments, _seconds
 from .concurrency import _cancelled_by
@@ -19,7 +19,7 @@ class Lock:
     """A fair distributed lock that is granted in FIFO order. Not reentrant.
 
     `with lock as lease` acquires and releases it, and raises LeaseLostError at the end if the lock was lost.
-    Nesting `with` on the same object in one thread raises RuntimeError.
+    Acquiring it inside one's own hold raises RuntimeError: immediately in a `with` block, and otherwise after 10 s.
     """
 
     def __init__(
@@ -42,23 +42,21 @@ class Lock:
         which lasts at least until the session is open (2.5 s at most).
         """
         wait = self._timeout if timeout is None else timeout
-        lease = self.try_acquire(wait, cancel=cancel)
+        lease = self._acquire(wait, cancel, is_try=False)
         if lease is None:
-            raise LockTimeoutError(f"{self.name} was not acquired within {wait} s; another client holds it", 0, "held")
+            raise LockTimeoutError(f"{self.name} was not acquired within {wait} s; it is still held", 0, "held")
         return lease
 
     def try_acquire(self, wait: float = 0, *, cancel: Optional[threading.Event] = None) -> Optional[Lease]:
-        """Like acquire, but returns None if another client still holds the lock after `wait` seconds."""
-        path, wait = "locks/acquire?lock=", _seconds("the timeout", wait)
-        return _acquire(self._client, Lease, self.name, path, self._options, wait, _cancelled_by(cancel))
+        """Like acquire, but returns None if the lock is still held after `wait` seconds."""
+        return self._acquire(wait, cancel, is_try=True)
 
-    def _require_not_held(self, entered: Iterable[Lease], holder: str) -> None:
-        if any(lease.valid() for lease in entered):
-            raise RuntimeError(f"this {holder} already holds {self.name}; locks are not reentrant, so reuse the lease")
+    def _acquire(self, wait: float, cancel: Optional[threading.Event], is_try: bool) -> Optional[Lease]:
+        path, wait = "locks/acquire?lock=", _seconds("the timeout", wait)
+        return _acquire(self._client, Lease, self.name, path, self._options, wait, _cancelled_by(cancel), is_try)
 
     def __enter__(self) -> Lease:
-        self._require_not_held(getattr(self._entered, "leases", []), "thread")
-        lease = self.acquire()
+        lease = self.acquire().__enter__()
         vars(self._entered).setdefault("leases", []).append(lease)
         return lease
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Set, Tuple
+from typing import Any, Callable, Collection, Dict, List, Mapping, Optional, Set, Tuple
 
 from .values import _Value, _content
 
@@ -54,10 +54,10 @@ class _DeliveryStatus:
         self.changed = False  # whether there is something new to report
         self._root = root
         self._folder = folder
-        self._received: Dict[str, _Value] = {}
+        self._received: Dict[str, _Value] = {}  # the release in use, with its gray deletions
         self._values: Dict[str, _Value] = {}
         self._rejected: Dict[str, Tuple[Optional[bytes], str]] = {}  # the rejected content and reason, by full key
-        self._undecryptable: Dict[str, Tuple[bytes, str]] = {}  # the received data and the reason, likewise
+        self._held: Dict[str, Tuple[int, str]] = {}  # the version and reason of a change that is held back, likewise
         self._failures: Dict[str, Tuple[int, str]] = {}  # the change number and reason of a listener failure, likewise
         self._unhealthy: Dict[str, Tuple[int, str]] = {}  # the gray version and reason of a health report, likewise
         self._uses: Dict[str, _KeyUse] = {}  # by full key
@@ -122,35 +122,49 @@ class _DeliveryStatus:
                     del self._failures[key]
                     self.changed = True
 
-    def is_known_fault(self, key: str, value: _Value) -> bool:
-        return self._undecryptable.get(key) == (value.data, value.fault)
-
-    def update(self, received: Dict[str, _Value], values: Dict[str, _Value], changed: Iterable[str]) -> None:
-        """Takes the view's new values, and withdraws the reports about those that they replace."""
-        faults = {key: (value.data, value.fault) for key, value in received.items() if value.fault}
+    def refused(self) -> Set[str]:
+        """Returns the keys whose values in use the application has refused."""
         with self.lock:
-            self._received, self._values = received, values
-            known = {key: fault for key, fault in self._undecryptable.items() if faults.get(key) == fault}
-            self._undecryptable = {**known, **faults}  # oldest first
+            return {*self._rejected, *self._failures}
+
+    def is_holding_back(self) -> bool:
+        return bool(self._held)
+
+    def problem(self, key: str, value: Optional[_Value]) -> str:
+        """Checks a change against earlier reads. Returns why it is unusable, or ""."""
+        use = self._uses.get(key)
+        return "" if value is None else value.fault or (use.problem(value) if use else "")
+
+    def hold_back(self, received: Dict[str, _Value], changed: Collection[str], problems: Dict[str, str]) -> bool:
+        """Reports all changes as refused. Returns whether the report is new."""
+        reasons = dict.fromkeys(changed, f"held back because '{next(iter(problems))}' is unusable"[:_REASON_LENGTH_MAX])
+        keys = [*(key for key in changed if key not in problems), *problems]  # a long report keeps its end
+        reasons.update(problems)
+        with self.lock:
+            before = self._held
+            self._held = {key: (received[key].version if key in received else -1, reasons[key]) for key in keys}
+            return before != self._held
+
+    def update(self, received: Dict[str, _Value], values: Dict[str, _Value], changed: Collection[str]) -> None:
+        """Takes the view's new values, and withdraws the reports about those that they replace."""
+        with self.lock:
+            self._received, self._values, self._held = received, values, {}
             for key, (version, _) in list(self._unhealthy.items()):
                 if key not in received or received[key].version != version:
                     del self._unhealthy[key]
             for key in changed:
                 self._rejected.pop(key, None)
                 self._failures.pop(key, None)
-                self._check_change(key, received.get(key))
+                self._track_unread(key, received.get(key))
 
     def rejections(self) -> List[Dict[str, Any]]:
         with self.lock:
-            reasons: Dict[str, Tuple[Any, str]] = {**self._undecryptable, **self._rejected, **self._failures}
-            reasons.update(self._unhealthy)
-            reasons.update(self._undecryptable)
+            reasons: Dict[str, Tuple[Any, str]] = {**self._rejected, **self._failures, **self._unhealthy}
             received = self._received
-        keys = sorted(reasons, key=lambda key: key in received and received[key].gray)  # rollouts depend on these
-        return [
-            {"key": key, "version": received[key].version if key in received else -1, "reason": reasons[key][1]}
-            for key in keys[-_REJECTIONS_MAX:]
-        ]
+            report = {key: (received[key].version if key in received else -1, r[1]) for key, r in reasons.items()}
+            report.update(self._held)
+        keys = sorted(report, key=lambda key: report[key][0] < -1)  # rollouts depend on the gray ones
+        return [{"key": key, "version": report[key][0], "reason": report[key][1]} for key in keys[-_REJECTIONS_MAX:]]
 
     def report(self) -> List[Dict[str, Any]]:
         """Returns the warnings and rejections for the next request."""
@@ -174,16 +188,10 @@ class _DeliveryStatus:
         entries = [{"key": k, "version": self._received[k].version ^ _REMARK, "reason": r} for k, r in remarks.items()]
         return (entries + rejections)[-_REJECTIONS_MAX:]
 
-    def _check_change(self, key: str, value: Optional[_Value]) -> None:
-        """Checks a change against earlier reads, because the application may read the key only when it starts."""
+    def _track_unread(self, key: str, value: Optional[_Value]) -> None:
         self._unread.pop(key, None)
-        use = self._uses.get(key)
         if value is None:
             if len(self._uses) > _READS_MAX:
                 self._uses.pop(key, None)
-        elif use:
-            problem = "" if value.fault else use.problem(value)
-            if problem:
-                self.reject(key, self._values.get(key), problem)
-        elif not value.deleted and key != self._root:
+        elif key not in self._uses and not value.deleted and key != self._root:
             self._unread[key] = None

@@ -115,5 +115,5 @@ class _Subscription:
             elif change.get("value") is None:
                 values.pop(key, None)
             elif not self._prefix or (key + "/").startswith(self._prefix + "/"):
-                values[key] = _Value.of(change, self._client._cipher)
+                values[key] = _Value.of(change, self._client._decrypt)
         return values

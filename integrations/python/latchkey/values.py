@@ -5,11 +5,14 @@ from __future__ import annotations
 import base64
 import contextlib
 import json
+import re
 from typing import Any, Dict, NamedTuple, Optional, Tuple
 
-from .cipher import _CIPHER_PREFIX, _Cipher, _map_strings
+from .cipher import _CIPHER_PREFIX, _Decrypt, _map_strings
 from .encoding import _decode_text
 from .errors import InvalidValueError
+
+_ONE_LINE = re.compile(r"([^\r\n]*)[\r\n]+")
 
 
 class _Value(NamedTuple):
@@ -25,35 +28,36 @@ class _Value(NamedTuple):
         return self.version < -1
 
     @staticmethod
-    def of(entry: Dict[str, Any], cipher: Optional[_Cipher]) -> _Value:
+    def of(entry: Dict[str, Any], decrypt: _Decrypt) -> _Value:
         data = entry["value"].encode() if entry["encoding"] == "utf-8" else base64.b64decode(entry["value"])
         text = _decode_text(data)
-        if not cipher or text is None or _CIPHER_PREFIX not in text:
-            return _Value(data, text, entry["version"])
-        try:
-            text, secrets = _decrypt_value(text, cipher)
-        except InvalidValueError as e:
-            return _Value(data, None, entry["version"], fault=str(e))
-        return _Value(data, text, entry["version"], secrets=secrets)
+        secrets: Tuple[str, ...] = ()
+        if text and _CIPHER_PREFIX in text:
+            try:
+                text, secrets = _decrypt_value(text, decrypt)
+            except InvalidValueError as e:
+                return _Value(data, None, entry["version"], fault=str(e))
+        line = text and text[-1] in "\r\n" and _ONE_LINE.fullmatch(text)  # editors end a file with a line break
+        return _Value(data, line[1] if line else text, entry["version"], secrets=secrets)
 
 
-def _decrypt_value(text: str, cipher: _Cipher) -> Tuple[str, Tuple[str, ...]]:
+def _decrypt_value(text: str, decrypt: _Decrypt) -> Tuple[str, Tuple[str, ...]]:
     """Returns the text and its secrets. A JSON document is checked now, so that get_json cannot fail to decrypt it."""
     secrets = []
 
-    def decrypt(each: str) -> str:
-        plaintext = cipher.decrypt(each)
+    def collect(each: str) -> str:
+        plaintext = decrypt(each)
         if plaintext != each:
             secrets.append(plaintext)
         return plaintext
 
-    text = decrypt(text)
+    text = collect(text)
     try:
         document = json.loads(text)
     except (ValueError, RecursionError):
         document = None
     with contextlib.suppress(RecursionError):  # get_json fails too
-        _map_strings(document, decrypt)
+        _map_strings(document, collect)
     return text, tuple(secrets)
 
 

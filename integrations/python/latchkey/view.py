@@ -5,7 +5,6 @@ from __future__ import annotations
 import concurrent.futures
 import contextlib
 import inspect
-import json
 import os
 import random
 import threading
@@ -41,8 +40,9 @@ from .concurrency import (
     _sleep,
     _start,
 )
-from .conversion import _match, _parse_duration, _parse_float
+from .conversion import _match, _parse_duration, _parse_float, _parse_int, _parse_json
 from .errors import CancelledError, InvalidValueError, LatchkeyError, UnavailableError, _log
+from .snapshot import _Snapshot
 from .status import _REASON_LENGTH_MAX, _REJECTIONS_MAX, _REMARK, _DeliveryStatus
 from .subscription import _Subscription
 from .values import _Value, _content, _texts
@@ -78,8 +78,12 @@ class _ViewBase:
             raise CancelledError("the client was closed")
         self._cipher = client._checked_cipher()
         self._folder = self._root and self._root + "/"
-        self._received: Dict[str, _Value] = {}  # by full key; replaced, never modified
-        self._values: Dict[str, _Value] = {}  # the values in use, without gray deletions
+        name = f"{self._namespace}/{self._root}".rstrip("/")
+        self._snapshot = _Snapshot(client._snapshot_dir, name, client._decrypt) if client._snapshot_dir else None
+        # The last delivery by full key; replaced, never modified. The keys of a snapshot must not vanish either.
+        self._received: Dict[str, _Value] = (self._snapshot and self._snapshot.values) or {}
+        self._release: Dict[str, _Value] = {}  # the last usable delivery
+        self._values: Dict[str, _Value] = {}  # the same without gray deletions
         self._replaced_secrets: List[str] = []  # those of the previous values, which listeners also receive
         self._listeners: List[_Listener] = []
         self._status: _DeliveryStatus = _DeliveryStatus(self._root, self._folder)
@@ -117,9 +121,9 @@ class _ViewBase:
     def get(self, key: str, fallback: _D) -> Union[str, _D]: ...
 
     def get(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
-        """Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM, and decrypted if the client has a key.
+        """Returns a key's decrypted text. A single line has no final line break.
 
-        Raises InvalidValueError for binary data, and for a value that cannot be decrypted and has no previous one.
+        Raises InvalidValueError unless the value is UTF-8, or UTF-16 with a BOM.
         """
         return self._convert(key, fallback, str, "text")
 
@@ -130,8 +134,12 @@ class _ViewBase:
     def get_int(self, key: str, fallback: _D) -> Union[int, _D]: ...
 
     def get_int(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
-        """Returns an integer. Like all typed getters, it refuses an invalid value and raises InvalidValueError."""
-        return self._convert(key, fallback, lambda text: int(_match(r"[+-]?\d+", text)[0]), "an integer")
+        """Returns a 64-bit integer.
+
+        Like every getter, it raises InvalidValueError if its first call for a key finds an invalid value. From then on,
+        the view does not apply a release with a value that this getter cannot convert.
+        """
+        return self._convert(key, fallback, _parse_int, "an integer")
 
     @overload
     def get_float(self, key: str) -> Optional[float]: ...
@@ -164,10 +172,10 @@ class _ViewBase:
         return self._convert(key, fallback, _parse_duration, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S")
 
     def get_json(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
-        """Parses a JSON value, and decrypts its strings if the client has a key. Each call returns a new object."""
+        """Parses a JSON value, and decrypts its strings. Each call returns a new object."""
 
         def parse(text: str) -> Any:
-            return _map_strings(json.loads(text), self._cipher.decrypt) if self._cipher else json.loads(text)
+            return _map_strings(_parse_json(text), self._cipher.decrypt) if self._cipher else _parse_json(text)
 
         return self._convert(key, fallback, parse, "valid JSON")
 
@@ -215,14 +223,15 @@ class _ViewBase:
     def _convert(self, key: str, fallback: Any, parse: Callable[[str], Any], expected: str) -> Any:
         value = self._find(key)
         use = self._status.record_read(self._folder + key, value, self._loaded)
-        use.parsers[expected] = parse
+        if expected not in use.parsers:
+            with self._status.lock:  # no release may replace the value without being checked by this parser
+                use.parsers[expected] = parse
+                value = self._values.get(self._folder + key)
         if fallback is _NO_FALLBACK:
             use.required.add(expected)
             fallback = None
         if value is None:
             return fallback
-        if value.fault:
-            raise InvalidValueError(f"{self._namespace}/{self._folder}{key}: {value.fault}")
         problem = "is not valid UTF-8; read it with get_bytes"
         if value.text is not None:
             try:
@@ -247,8 +256,11 @@ class _ViewBase:
         with lifecycle._restart_lock:
             if self._process != os.getpid():
                 self._status.lock = threading.RLock()
+                if self._snapshot:
+                    self._snapshot.lock = threading.Lock()
                 self._applying: Set[concurrent.futures.Future[Any]] = set()  # listeners that are still running
                 self._calling: Optional[_Listener] = None  # the listener that the thread is running
+                self._notifying = False  # from a change until all its listeners have been called
                 self._waiters = 0
                 self._live_until: float = 0.0
                 self._thread = None
@@ -279,6 +291,8 @@ class _ViewBase:
                 if not self._closed:
                     deadline.wait(self._settled)
             if not self._loaded:
+                self._load_snapshot()
+            if not self._loaded:
                 self._raise_not_ready(timeout)
         finally:
             thread = None
@@ -292,13 +306,56 @@ class _ViewBase:
             if thread:
                 thread.join(_CLEANUP_TIMEOUT)
 
+    def _load_snapshot(self) -> None:
+        """Starts from the local snapshot after an outage, a denial or a loss of data."""
+        snapshot, error = self._snapshot, self._error
+        if not snapshot or snapshot.values is None or self._closed:
+            return
+        denied = error is not None and error.status in (401, 403) and bool(snapshot.values)
+        if denied or error is None or isinstance(error, UnavailableError):
+            with self._status.lock:
+                if not self._loaded and self._adopt(snapshot.values) is not None:
+                    self._settled.set()
+                    cause = error or "no server has responded"
+                    _log.warning("%s starts from the local snapshot %s: %s", self.prefix, snapshot.file, cause)
+
+    def _save_snapshot(self, leaving: bool = False) -> Optional[float]:
+        """Saves a release that the application has accepted. Returns the time until that is due, if it is not yet."""
+        snapshot = self._snapshot
+        if not snapshot or not self._loaded:
+            return None
+        with snapshot.lock:
+            with self._status.lock:
+                release, refused = self._release, self._status.refused()
+                settled = not (refused or self._applying or self._notifying)
+            snapshot.withdraw(refused, {key: release[key] for key in refused if key in self._values and key in release})
+            delay = snapshot.delay(release) if settled else None
+            if delay == 0 or (delay and leaving):
+                snapshot.save(release, lambda: self._published(release, leaving))
+                return snapshot.delay(release)
+            return delay
+
+    def _published(self, release: Dict[str, _Value], leaving: bool) -> Optional[Dict[str, _Value]]:
+        """Replaces gray values with the published ones, because a rollback could not reach a snapshot."""
+        gray = [key for key, value in release.items() if value.gray]
+        if gray and (leaving or self._status.is_holding_back() or time.monotonic() >= self._live_until):
+            return None
+        values = {key: value for key, value in release.items() if not value.gray}
+        until = time.monotonic() + _POLL_MARGIN
+        for key in gray:
+            entry = self._client._entry(self._namespace, key, lambda: self._closed or time.monotonic() > until)
+            if entry:
+                values[key] = _Value.of(entry, self._client._decrypt)
+        return None if any(self._status.problem(key, values.get(key)) for key in gray) else values
+
     def _raise_not_ready(self, timeout: float) -> NoReturn:
         if self._closed:
             raise CancelledError(f"the view of {self.prefix} was closed before it was loaded")
         if self._error and not isinstance(self._error, UnavailableError):
             raise self._error
         last = self._error or "no server has responded yet"
-        raise UnavailableError(f"{self.prefix} could not be read within {timeout} s; last error: {last}")
+        advice = "" if self._snapshot else "; to start with the last values during an outage, set LATCHKEY_SNAPSHOT_DIR"
+        raise UnavailableError(f"{self.prefix} could not be read within {timeout} s; last error: {last}{advice}")
 
     def _request_close(self, failure: Optional[str]) -> None:
         """`failure` describes a crash. It is "" for a clean exit, and None until the process exits or survives."""
@@ -317,6 +374,7 @@ class _ViewBase:
     def _leave(self) -> None:
         """Sends the last report of a closed view. Its thread does so too, but may be blocked in a listener."""
         if self._process == os.getpid() and self._subscription:
+            self._save_snapshot(leaving=True)
             self._subscription.leave(self._last_report(), not self._crashed)
         lifecycle._open_views.discard(self)
 
@@ -349,6 +407,7 @@ class _ViewBase:
         finally:
             self._live_until = 0
             if self._closed:
+                self._save_snapshot(leaving=True)
                 self._exit_known.wait(_UNWIND_TIME)
             subscription.leave(self._last_report(), not self._crashed)
             if self._closed:
@@ -372,6 +431,8 @@ class _ViewBase:
             # The status comes first, because it clears the flag that a change of the pending state sets.
             rejected = self._status.report()
             report = {"pending": self._is_pending(), "rejected": rejected}
+        delay = self._save_snapshot()
+        wait = wait if delay is None else min(wait, delay)
 
         def interrupted() -> bool:
             return stop.is_set() or (wait > 0 and (self._status.changed or subscription.has_newer_token()))
@@ -386,13 +447,12 @@ class _ViewBase:
             self._settled.set()
             stop.wait(_POLL_WAIT)
             return
-        if values is self._received:
-            self._mark_live()
-        else:
+        if values is not self._received:
             self._install(values)
             if any(value.gray for value in values.values()):
                 self._probe()
-        self._loaded = True
+        elif self._loaded:
+            self._mark_live()
         self._settled.set()
 
     def _mark_live(self) -> None:
@@ -414,30 +474,51 @@ class _ViewBase:
             self._logged_causes.add(cause)
             effect = "is stale and keeps its last values" if stale else "cannot be loaded"
             _log.warning("%s %s: %s", self.prefix, effect, error)
-        if not transient:
+        if not transient or (error.kind == "data-lost" and self._snapshot and self._snapshot.values):
             self._settled.set()
         if not transient or failures % len(self._client._cluster.servers) == 0:
             stop.wait(random.uniform(0.5, 1) if failures > 1 or not transient else 0.1)
 
-    def _install(self, received: Dict[str, _Value]) -> None:
-        old, values = self._values, {key: value for key, value in received.items() if not value.deleted}
-        faults = {key: value for key, value in values.items() if value.fault}
-        values.update({key: old[key] for key in faults if key in old and not old[key].fault})
-        for key, faulty in faults.items():
-            if not self._status.is_known_fault(key, faulty):
-                _log.warning("rejecting %s/%s: %s", self._namespace, key, faulty.fault)
+    def _adopt(self, release: Dict[str, _Value]) -> Optional[Dict[str, Optional[_Value]]]:
+        """Shows all values of a release and returns the changes, or none if one is unusable. Requires the lock."""
+        old, values = self._values, {key: value for key, value in release.items() if not value.deleted}
         changed = {k: values.get(k) for k in {*old, *values} if _content(old.get(k)) != _content(values.get(k))}
-        with self._status.lock:
-            self._replaced_secrets = [s for key in changed if key in old for s in old[key].secrets]
-            self._received, self._values = received, values
-            self._status.update(received, values, changed)
-        self._mark_live()  # once the stale values are replaced, and before the listeners run
+        checked = ((key, self._status.problem(key, release.get(key))) for key in changed)
+        problems = dict(sorted(each for each in checked if each[1]))
+        if problems:
+            key, problem = next(iter(problems.items()))
+            error = InvalidValueError(f"{self._namespace}/{key}: {problem}")
+            if self._status.hold_back(release, changed, problems):
+                effect = "keeps its previous release" if self._loaded else "cannot be loaded"
+                _log.warning("%s %s: %s", self.prefix, effect, error)
+            if not self._loaded:
+                self._error = error
+            return None
+        self._replaced_secrets = [s for key in changed if key in old for s in old[key].secrets]
+        self._release, self._values, self._loaded = release, values, True
+        self._status.update(release, values, changed)
         for key, value in changed.items():
-            if value and value.text is None and not value.fault:
+            if value and value.text is None:
                 _log.warning("skipping %s/%s: the value is not valid UTF-8; use get_bytes", self._namespace, key)
-        if not self._loaded or not self._listeners:
-            return
-        before, now = self._relative(old), self._relative(values)
+        return changed
+
+    def _install(self, received: Dict[str, _Value]) -> None:
+        with self._status.lock:
+            old, was_loaded, self._received = self._values, self._loaded, received
+            if not was_loaded:
+                self._mark_live()  # before it counts as loaded
+            changed = self._adopt(received)
+            if was_loaded:
+                self._mark_live()  # once the stale values are replaced, and before the listeners run
+            if not (changed and was_loaded and self._listeners):
+                return
+            self._notifying = True
+        try:
+            self._notify(self._relative(old), self._relative(self._values), changed)
+        finally:
+            self._notifying = False
+
+    def _notify(self, before: Dict[str, str], now: Dict[str, str], changed: Dict[str, Optional[_Value]]) -> None:
         if before == now:
             return
         self._change_number = number = self._change_number + 1
@@ -510,12 +591,15 @@ class View(_ViewBase):
     Keys are relative to the prefix. Releases are applied atomically; call snapshot() once to read related values.
     The view keeps the last known values during an outage, while it is denied any of them, and if the cluster has lost
     its data. In a forked child process it continues as a new instance.
-    A value that cannot be decrypted is reported as refused, and its key keeps the previous value.
+    If a value cannot be decrypted, or converted by a getter that has read its key, the view keeps the whole previous
+    release and reports the changes as refused, until all values are usable.
     """
 
     def ready(self, at_most: float = 10) -> View:
         """Waits for the initial load and returns this view.
 
+        After the timeout or a denial, it uses the local snapshot if there is one. Raises InvalidValueError if the
+        release has an unusable value.
         After a failure, a view without listeners stops loading until it is used again.
         """
         self._await_ready(at_most, _never)

@@ -38,17 +38,17 @@ class CipherTest(Base):
 
     def test_decrypts_the_shared_vectors(self) -> None:
         values, invalid = VECTORS["values"], VECTORS["invalidValues"]
-        changes = [{"key": str(i), "value": each["value"]} for i, each in enumerate(values + invalid)]
+        changes = [{"key": str(i), "value": each["value"]} for i, each in enumerate(values)]
         api("POST", f"namespaces/{self.name}/releases", {"changes": changes})
         view, client = self.open_view(), self.connect(cipher_key=KEYS)
         self.assertEqual(view.snapshot(), {str(i): each["plaintext"] for i, each in enumerate(values)})
         for each in values:
             self.assertEqual(client.decrypt(each["value"]), each["plaintext"], each["name"])
-        for i, each in enumerate(invalid, len(values)):
+        for each in invalid:
             with self.subTest(each["name"]):
-                self.assertRaisesRegex(latchkey.InvalidValueError, each["error"], view.get, str(i), "fallback")
-                self.assertRaisesRegex(latchkey.InvalidValueError, each["error"], client.read, f"{self.name}/{i}")
-        self.await_states("refused")
+                self.publish("bad", each["value"])
+                self.assertRaisesRegex(latchkey.InvalidValueError, each["error"], client.view(self.name).ready, LONG)
+                self.assertRaisesRegex(latchkey.InvalidValueError, each["error"], client.read, f"{self.name}/bad")
 
     def test_reads_the_shared_key_files(self) -> None:
         with tempfile.TemporaryDirectory() as directory:
@@ -77,12 +77,20 @@ class CipherTest(Base):
         self.assertEqual(result.stdout, "no key\n")
         self.assertRegex(result.stderr, r"ImportError: .*pip install 'latchkey-client\[cipher\]'")
 
-    def test_without_a_key_values_are_unchanged(self) -> None:
+    def test_without_a_key_ciphertext_is_unusable_unless_it_is_passed_through(self) -> None:
+        self.publish("key", "old")
+        view = self.client.view(self.name).ready(LONG)
         self.publish("key", UNDECRYPTABLE)
-        self.assertEqual(self.client.view(self.name).ready(LONG).get("key"), UNDECRYPTABLE)
-        self.assertEqual(self.client.read(self.name + "/key").value, UNDECRYPTABLE)
-        self.assertRaisesRegex(latchkey.InvalidValueError, "no key", self.client.decrypt, UNDECRYPTABLE)
-        self.await_states("applied")
+        self.await_reason("no encryption key")
+        self.assertEqual(view.get("key"), "old")
+        starting = self.client.view(self.name)
+        for call, argument in (starting.ready, LONG), (self.client.read, self.name + "/key"):
+            self.assertRaisesRegex(latchkey.InvalidValueError, "no encryption key", call, argument)
+        self.assertRaisesRegex(latchkey.InvalidValueError, "no encryption key", self.client.decrypt, UNDECRYPTABLE)
+        self.assertEqual(self.connect(cipher_passthrough=True).view(self.name).ready(LONG).get("key"), UNDECRYPTABLE)
+        self.assertRaisesRegex(ValueError, "exclusive", self.connect, cipher_passthrough=True, cipher_key=KEYS)
+        self.publish("key", "new")
+        self.assertEqual(starting.ready(LONG).get("key"), "new")
 
     def test_getters_and_reads_decrypt(self) -> None:
         port = encrypt("5432")
@@ -111,22 +119,21 @@ class CipherTest(Base):
             view.accept("key")
             self.assertEqual(view.get_json("key"), [1])
         self.publish("other", "1")
-        self.assertEqual(changes.get(timeout=LONG), ({"key": "[1]"}, {"key": "[1]", "other": "1"}))
-        self.await_states("applied")
-        self.assertIn("too short", json.dumps(self.instances()))
-        self.publish("key", encrypt("[1]"))
-        until(lambda: "too short" not in json.dumps(self.instances()))
+        self.await_reason("held back because 'key' is unusable")
         self.assertTrue(changes.empty())
+        self.publish("key", encrypt("[1]"))
+        self.assertEqual(changes.get(timeout=LONG), ({"key": "[1]"}, {"key": "[1]", "other": "1"}))
+        until(lambda: "too short" not in json.dumps(self.instances()))
 
     def test_gray_values_are_decrypted_or_rejected_also_after_a_fork(self) -> None:
         self.publish("key", encrypt("1"))
         view = self.open_view()
         self.start_gray({"key": "key", "value": UNDECRYPTABLE}, {"key": "other", "value": encrypt("2")})
-        until(lambda: self.gray_reports() == [("refused", ["key"])])
+        until(lambda: self.gray_reports() == [("refused", ["key", "other"])])
 
         def child() -> bool:
-            until(lambda: self.gray_reports() == [("refused", ["key"])] * 2)
-            return view.snapshot() == {"key": "1", "other": "2"}
+            until(lambda: self.gray_reports() == [("refused", ["key", "other"])] * 2)
+            return view.snapshot() == {"key": "1"}
 
         self.fork(child)
         api("DELETE", f"namespaces/{self.name}/gray/1")

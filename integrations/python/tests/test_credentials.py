@@ -132,6 +132,18 @@ class TokenFileTest(Base):
             self.assert_receives(name)
             self.client.lock(f"{self.name}-{name}").acquire()
 
+    def test_a_rejected_token_is_not_reported_as_an_outage(self):
+        waiter = self.pool.submit(self.client.lock(self.name).acquire)
+        until(lambda: self.locks()[0]["waiting"] == 1)
+        self.rotate(overlap_ms=0)
+        until(lambda: self.view.state == "STALE")
+        calls = [self.client.lock(self.name).try_acquire, self.client.view(self.name).ready]
+        calls.append(lambda: self.client.election(self.name).lead(print))
+        failed = [waiter, *map(self.pool.submit, calls)]
+        for error in [self.view.failure, *(each.exception(LONG) for each in failed)]:
+            self.assertEqual((type(error), error.status), (latchkey.LatchkeyError, 401), error)
+            self.assertIn("token", str(error))
+
     def test_the_file_in_the_environment_displaces_no_token(self):
         with mock.patch.dict(os.environ, LATCHKEY_TOKEN_FILE=str(self.file), LATCHKEY_TOKEN=""):
             self.assertEqual(latchkey.AsyncClient(API).token, self.first)

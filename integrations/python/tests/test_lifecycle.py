@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+import tempfile
 
 import latchkey
 from support import API, LONG, Base, until
@@ -11,8 +12,9 @@ from support import API, LONG, Base, until
 
 class ExitTest(Base):
     PROLOGUE = f"""
-import asyncio, latchkey, multiprocessing, os, signal, sys, time
-client = latchkey.Client({API!r}, owner=sys.argv[2], labels={{"zone": "a"}}, retry_timeout={LONG})
+import asyncio, latchkey, multiprocessing, os, signal, sys, threading, time
+client = latchkey.Client({API!r}, owner=sys.argv[2], labels={{"zone": "a"}},
+                         session_timeout=40, retry_timeout={LONG})
 def start():
     return client.view(sys.argv[1]).ready({LONG})
 def worker(method, work):
@@ -84,6 +86,36 @@ def terminate(number):
 
         self.assertEqual([keys for _, keys in self.gray_reports()], [["key"]])
         self.assertEqual(self.queue_length(), 0)
+
+    def test_sigterm_releases_a_lock_once_its_work_has_stopped(self):
+        work = """
+def work():
+    with client.lock(sys.argv[1]):
+        print(flush=True)
+        while True: os.write(2, b".")
+"""
+        for start in ("work()", "threading.Thread(target=work).start()"):
+            with self.subTest(start), tempfile.TemporaryFile() as output:
+                lengths = []
+
+                def on_release(request):
+                    if request.startswith(b"DELETE"):
+                        lengths.append(os.fstat(output.fileno()).st_size)
+
+                program = self.PROLOGUE.replace(API, self.proxy(on_release).url) + work + start
+                command = [sys.executable, "-c", program, self.name, "worker"]
+                directory = os.path.dirname(latchkey.__path__[0])
+                with subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, stderr=output) as process:
+                    process.stdout.readline()
+                    process.terminate()
+                self.assertEqual(process.returncode, -signal.SIGTERM)
+                self.client.lock(self.name).acquire(LONG).release()
+                self.assertEqual(set(lengths), {os.fstat(output.fileno()).st_size})
+
+    def test_a_lock_is_left_to_expire_if_a_child_process_outlives_its_holder(self):
+        hold = "client.lock(sys.argv[1]).acquire()"
+        self.run_all({"parent": hold + "; child = os.popen('cat', 'w'); signal.raise_signal(signal.SIGTERM)"})
+        self.assertEqual(self.queue_length(), 1)
 
     def test_only_a_worker_that_its_pool_ends_is_recycled(self):
         pool = "p = multiprocessing.get_context('fork').Pool(1, maxtasksperchild=1); p.apply_async(task); p.apply(int)"

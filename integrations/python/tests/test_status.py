@@ -35,12 +35,15 @@ class StatusTest(Base):
         view.get_int("optional", None)
         view.get("text")
         self.start_gray(*({"key": key, "delete": True} for key in keys))
-        until(lambda: self.gray_reports() == [("refused", ["required"])])
+        until(lambda: self.gray_reports() == [("refused", sorted(keys))])
+        self.assertEqual(view.get_int("required"), 1)
+        api("DELETE", f"namespaces/{self.name}/gray/1")
+        self.start_gray(*({"key": key, "delete": True} for key in keys[1:]))
 
         def unconfirmed():
-            return [each["key"] for each in api("GET", f"namespaces/{self.name}/gray/1")["clients"][0]["unconfirmed"]]
+            return [each["key"] for each in api("GET", f"namespaces/{self.name}/gray/2")["clients"][0]["unconfirmed"]]
 
-        self.assertEqual(unconfirmed(), ["text"])
+        until(lambda: unconfirmed() == ["text"])
         self.assertIsNone(view.get("text"))
         until(lambda: not unconfirmed())
 

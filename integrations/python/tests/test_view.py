@@ -5,7 +5,7 @@ import threading
 import time
 from unittest import mock
 
-from support import LONG, UNAUTHORIZED, UNAVAILABLE, Base, until
+from support import LONG, UNAUTHORIZED, UNAVAILABLE, Base, api, until
 
 
 class ViewTest(Base):
@@ -20,6 +20,24 @@ class ViewTest(Base):
         self.assertEqual(view.get("key"), "2")
         view.close()
         self.await_states()
+
+    def test_an_unusable_value_holds_back_the_whole_release(self):
+        def release(*changes):
+            api("POST", f"namespaces/{self.name}/releases", {"changes": list(changes)})
+
+        release({"key": "user", "value": "ann"}, {"key": "pool", "value": "30"}, {"key": "old", "value": "1"})
+        view, seen = self.client.view(self.name).ready(LONG), []
+        view.on_change(lambda before, now: seen.append(now))
+        view.get_int("pool", 20)
+        release({"key": "user", "value": "ben"}, {"key": "pool", "value": "3O"}, {"key": "old", "delete": True})
+        self.await_states("refused")
+        self.publish("later", "1")
+        until(lambda: [each["key"] for each in self.instances()[0]["refused"]] == ["later"])
+        self.assertEqual((view.get_int("pool", 20), view.get("user"), view.get("old"), seen), (30, "ann", "1", []))
+        self.publish("pool", "40")
+        self.await_states("applied")
+        self.assertEqual(seen, [{"later": "1", "pool": "40", "user": "ben"}])
+        self.assertEqual(self.instances()[0]["others"], [])
 
     def test_a_blocked_listener_is_named(self):
         proceed = threading.Event()
