@@ -10,7 +10,7 @@ function has<T>(kind: { prototype: T }, ...names: (keyof T)[]): void {
 has(Client, "token", "lock", "withLock", "election", "view", "read", "publish", "close");
 has(Lock, "acquire", "tryAcquire", "withLock");
 has(Lease, "signal", "valid", "remaining", "ensureValid", "onLost", "release");
-has(Election, "campaign", "leader");
+has(Election, "lead", "campaign", "leader");
 has(Leadership, "epoch", "resign", "valid");
 has(View, "ready", "get", "getBytes", "snapshot", "onChange", "close");
 has(View, "state", "getInt", "getNumber", "getBoolean", "getDuration", "getJson", "refuse", "accept");
