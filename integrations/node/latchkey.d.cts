@@ -255,7 +255,7 @@ export class View {
   accept(key: string): void;
   /** Stops updating the view and deregisters the instance, which lets the process exit. The values remain readable. */
   close(): Promise<void>;
-  /** Calls `close` at the end of an `await using` block. */
+  /** Calls `close` at the end of an `await using` block. It deregisters 1 s later, so that a crash can be reported. */
   [Symbol.asyncDispose](): Promise<void>;
   /** Calls `close` at the end of a `using` block, without waiting for the servers. */
   [Symbol.dispose](): void;

@@ -1,7 +1,7 @@
 // Tests the client's options, writes and closing.
 import assert from "node:assert/strict";
 import * as latchkey from "../latchkey.mjs";
-import { API, api, LONG, scenario } from "./support.mjs";
+import { API, LONG, scenario } from "./support.mjs";
 
 scenario("an unknown option is rejected", ({ connect }) => {
   assert.throws(() => connect(API, { scpoe: "prod" }), { name: "TypeError", message: /scope.*but got 'scpoe'/ });
@@ -19,7 +19,7 @@ scenario("await using closes a view and a client", async ({ name, connect, publi
       assert.equal(view.get("key"), "1");
       await states("applied");
     }
-    assert.deepEqual((await api("GET", `namespaces/${name}/delivery`)).clients, []);
+    await states();
     assert.ok(lease.valid());
   }
   assert.equal(lease.valid(), false);
