@@ -381,18 +381,45 @@ paths:
           in: query
           description: The zxid from the write response. Defaults to the latest change
           schema: {type: string}
-        - name: known
+        - name: key
           in: query
-          description: >-
-            The `revision` of the previous response. With `waitMs`, the request waits until the status changes
+          description: Limits the report to the current value of this key
           schema: {type: string}
-        - name: waitMs
-          in: query
-          description: "Maximum wait for a change, in milliseconds"
-          schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
+        - $ref: "#/components/parameters/KnownRevision"
+        - $ref: "#/components/parameters/RevisionWait"
       responses:
         "200":
-          description: The status of each instance
+          description: The verdict, and the status of each instance
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Delivery"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [configuration]
+      operationId: queryDelivery
+      x-permission: read NS/KEY
+      summary: Check whether the current values of several keys are in effect
+      description: Changes nothing. Without `keys`, `releases` and `gray`, it covers every key that has a history
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Consistency"
+        - $ref: "#/components/parameters/KnownRevision"
+        - $ref: "#/components/parameters/RevisionWait"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                keys: {type: array, items: {type: string}, description: Keys to cover}
+                releases: {type: array, items: {type: integer}, description: Numbers of releases whose keys to cover}
+                zxid: {type: string, description: The verdict is `superseded` if a key has changed after this zxid and the releases}
+                gray: {type: integer, minimum: 1, description: Number of a gray release whose values and instances to cover instead}
+      responses:
+        "200":
+          description: The verdict, and the status of each instance
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Delivery"}
@@ -788,7 +815,7 @@ paths:
                 dryRun: {type: boolean, default: false, description: Validate the release without changing anything}
                 ifClaim: {type: integer, minimum: 1, description: Reject the request with 409 if a claim after this one covers a changed key}
                 rollout: {type: boolean, description: "Whether drafts without a plan follow the rollout policy of the namespace. Defaults to true, or to false with override"}
-                override: &override {type: boolean, default: false, description: Bypass review and a required rollout. Requires a comment and administer permission on the namespace}
+                override: &override {type: boolean, default: false, description: "Bypass review, a required rollout and a canary's rejection. Requires a comment and administer permission on the namespace"}
       x-example:
         url: /api/v1/namespaces/orders/releases
         headers: {Content-Type: application/json}
@@ -1013,7 +1040,7 @@ paths:
       summary: Promote a gray release to all instances as one release
       description: >-
         Fails with changed-since if one of its keys was published after the gray release started, unless `versions`
-        contains that key's current version
+        contains that key's current version. Requires `override` if an instance has rejected the values
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/GrayNumber"
@@ -1221,7 +1248,7 @@ paths:
       operationId: promoteRollout
       x-permission: write NS/KEY
       summary: Publish a rollout or a scheduled release to all instances now
-      description: Requires `override` if the namespace requires review or rollouts
+      description: Requires `override` if the namespace requires review or rollouts, or if a canary has rejected the values
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/RolloutNumber"
@@ -3838,9 +3865,19 @@ components:
       name: consistency
       in: query
       description: >-
-        `local` reads from this server's replica and can be stale. `linearizable` first waits until the server has
-        applied all previously committed writes
-      schema: {type: string, enum: [local, linearizable], default: local}
+        `linearizable` reflects every write that was committed before the request. `local` saves the round trip to the
+        leader, and can be stale
+      schema: {type: string, enum: [local, linearizable], default: linearizable}
+    KnownRevision:
+      name: known
+      in: query
+      description: The `revision` of the previous response. With `waitMs`, the request waits until the status changes
+      schema: {type: string}
+    RevisionWait:
+      name: waitMs
+      in: query
+      description: "Maximum wait for a change, in milliseconds"
+      schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
     Verbose:
       name: verbose
       in: query
@@ -4592,10 +4629,16 @@ components:
                   after: {$ref: "#/components/schemas/ProposedValue"}
     Delivery:
       type: object
-      required: [namespace, revision, zxid, keys, applied, pending, refused, offline, restart, overridden, gray, latencyMicros, clients]
+      required: [namespace, revision, verdict, zxid, keys, applied, pending, refused, offline, restart, overridden, gray, latencyMicros, clients]
       properties:
         namespace: {type: string}
         revision: {type: string, description: Changes whenever the delivery status changes}
+        verdict:
+          type: string
+          enum: [applied, applied-where-connected, pending, unconfirmed, not-applied, no-instances, superseded]
+          description: >-
+            Whether the change is in effect. With `applied-where-connected`, some instances have been offline for at
+            least 30 seconds. `pending` and `unconfirmed` can change without a user's action
         zxid: {$ref: "#/components/schemas/Zxid"}
         author: {type: string}
         comment: {type: string}
@@ -4686,7 +4729,7 @@ components:
           description: "Requested keys that nothing in the application has read; a warning that does not affect the state"
           items: {$ref: "#/components/schemas/NotInUse"}
         incomplete: {type: boolean, description: "Present if the instance has reached its limit of 100 reported keys and may have omitted requested ones. It is then `unconfirmed` instead of `applied`"}
-        staleReason: {type: string, description: "Present if the instance receives no changes because the cluster has lost keys that it holds. Lists the first keys and the fix"}
+        staleReason: {type: string, description: "Present if the instance receives no changes because it lacks read permission, or the cluster has lost keys that it holds"}
         gray:
           type: array
           description: The gray releases that match this instance
@@ -4823,10 +4866,9 @@ components:
             - $ref: "#/components/schemas/RolloutPlan"
             - type: "null"
         rolloutRequired: {type: boolean, description: "Reject every change except rollbacks and rollouts that are as careful as `rolloutPlan`. Absent if false. Unchanged if omitted"}
-        rolloutOverlays: {type: boolean, description: "Apply `rolloutRequired` and `rolloutPlan` to overlays such as `NS-prod` and `application` too. Absent if false. Unchanged if omitted"}
+        rolloutOverlays: {type: boolean, description: "Apply `rolloutRequired` and `rolloutPlan` to overlays such as `NS-prod` and `application` too. Initially true. Unchanged if omitted"}
         rolloutRequiredBecauseOf: {type: string, description: "The namespace whose rollout requirement applies to this overlay, whose settings can then be read before it exists. Absent if there is none. Ignored in requests"}
         inheritedRolloutPlan: {$ref: "#/components/schemas/RolloutPlan", description: "The plan of that namespace, which applies instead of `rolloutPlan`. Ignored in requests"}
-        rolloutWarning: {type: string, description: "Present if an overlay can bypass this namespace's rollout requirement, or if this is such an overlay. Ignored in requests"}
         reviewedBecauseOf: {type: string, description: "The namespace whose review requirement also applies here, because applications read both. Absent if there is none. Ignored in requests"}
         reviewEndAskedBy: {type: string, description: The user whose request to relax review awaits confirmation by a second user. Ignored in requests}
         reviewEndAsked: {type: boolean, description: "True if the pending request disables review entirely, not only for related namespaces. Ignored in requests"}
@@ -4863,7 +4905,7 @@ components:
           default: warn
           description: >-
             Action for a value that does not match its declared format: publish it with a warning, or reject it.
-            `everywhere` also rejects writes over the ZooKeeper protocol
+            `everywhere` also rejects writes over the ZooKeeper protocol, and always applies to keys with a schema
         keys:
           type: object
           description: Declarations by key. A trailing * matches a prefix, and the longest match takes precedence

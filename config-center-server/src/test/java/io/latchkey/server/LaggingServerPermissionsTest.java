@@ -154,11 +154,10 @@ class LaggingServerPermissionsTest extends LaggingFollowerTestBase {
     }
 
     @Test
-    void linearizable_read_does_not_get_the_value_and_its_retry_is_denied() throws Exception {
-        String path = "/keys/password?consistency=linearizable";
-        assertThat(Waiting.get(get(path)).body()).contains("first");
+    void read_is_authorized_against_the_state_that_it_would_return() throws Exception {
+        assertThat(Waiting.get(get("/keys/password")).body()).contains("first");
 
-        assertThat(responseAfterLag(() -> get(path)).statusCode()).isIn(403, 503);
-        assertThat(Waiting.get(get(path)).statusCode()).isEqualTo(403);
+        assertThat(responseAfterLag(() -> get("/keys/password")).statusCode()).isIn(403, 503);
+        assertThat(Waiting.get(get("/keys/password")).statusCode()).isEqualTo(403);
     }
 }

@@ -24,6 +24,8 @@ public enum ConfigFailureReason {
     REVIEW_NEEDED,
     /** The namespace accepts only rollouts that are as careful as its plan. */
     ROLLOUT_NEEDED,
+    /** An instance has rejected the gray values that the request would publish. */
+    CANARY_REFUSED,
     /** Values do not match their declared format. */
     MALFORMED
 }

@@ -47,7 +47,7 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
     }
 
     /** Returns the key's latest change, or null if the key is a folder that never had a value. */
-    static @Nullable KeyChange of(ConfigTree config, ConfigKey key) {
+    public static @Nullable KeyChange of(ConfigTree config, ConfigKey key) {
         ConfigKeyEntry entry = config.get(key);
         if (entry != null) {
             return new KeyChange(key, entry.newest(), entry.value());

@@ -62,6 +62,15 @@ public final class KeyChangeIndex {
         return resolve(config, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
     }
 
+    /** Returns the latest change of each key that has a history, oldest first. */
+    public List<KeyChange> latest(ConfigTree config, String namespace) {
+        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
+        return histories == null
+                ? List.of()
+                : resolve(config, namespace, Arrays.asList(ordered.of(histories)))
+                        .orElse(List.of());
+    }
+
     private static LastChange[] order(ZNode histories) {
         List<LastChange> touched = new ArrayList<>(histories.childCount());
         for (String name : histories.childNames()) {

@@ -112,7 +112,7 @@ public record NamespaceSettings(
     }
 
     /** Returns the closest namespace with matching settings of which this one is an overlay, or null. */
-    public static @Nullable String baseOf(DataTree tree, String namespace, Predicate<NamespaceSettings> matches) {
+    private static @Nullable String baseOf(DataTree tree, String namespace, Predicate<NamespaceSettings> matches) {
         for (int end = namespace.length() - 1; end > 0; end--) {
             if (SEPARATORS.indexOf(namespace.charAt(end)) >= 0 && matches.test(of(tree, namespace.substring(0, end)))) {
                 return namespace.substring(0, end);

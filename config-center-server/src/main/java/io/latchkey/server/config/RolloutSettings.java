@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param overlays whether a requirement also covers the namespaces that clients layer above or below this one
  */
 public record RolloutSettings(@Nullable JsonObject plan, boolean required, boolean overlays) {
-    public static final RolloutSettings NONE = new RolloutSettings(null, false, false);
+    public static final RolloutSettings NONE = new RolloutSettings(null, false, true);
 
     public static final String PLAN = "rolloutPlan";
     public static final String REQUIRED = "rolloutRequired";
@@ -28,14 +28,14 @@ public record RolloutSettings(@Nullable JsonObject plan, boolean required, boole
         if (plan != null) {
             json.put(PLAN, plan.copy());
         }
-        if (overlays) {
-            json.put(OVERLAYS, true);
+        if (required || !overlays) {
+            json.put(OVERLAYS, overlays);
         }
         return required ? json.put(REQUIRED, true) : json;
     }
 
     static RolloutSettings decode(JsonObject json) {
         return new RolloutSettings(
-                json.getJsonObject(PLAN), json.getBoolean(REQUIRED, false), json.getBoolean(OVERLAYS, false));
+                json.getJsonObject(PLAN), json.getBoolean(REQUIRED, false), json.getBoolean(OVERLAYS, true));
     }
 }

@@ -1,5 +1,7 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.security.authz.AccessPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -114,10 +116,21 @@ public record ConfigSubscriber(
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
+    /** Returns whether its roles allow it to read nothing under its prefix. */
+    public boolean isDenied(AccessPolicy policy) {
+        return !identity.mayReadUnder(
+                policy,
+                prefix.isEmpty() ? ConfigKey.namespacePath(namespace) : new ConfigKey(namespace, prefix).path());
+    }
+
     /** Returns whether the subscription covers this key of its namespace. */
     public boolean subscribesTo(String key) {
-        boolean underPrefix = prefix.isEmpty()
+        return isUnderPrefix(key) && readable.test(key);
+    }
+
+    /** Like {@link #subscribesTo}, regardless of permissions. */
+    public boolean isUnderPrefix(String key) {
+        return prefix.isEmpty()
                 || (key.startsWith(prefix) && (key.length() == prefix.length() || key.charAt(prefix.length()) == '/'));
-        return underPrefix && readable.test(key);
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +46,12 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
 
     /** Builds a report sorted by application and instance. */
     public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted) {
-        return of(all, wanted, false);
+        return of(all, wanted, known -> false);
     }
 
-    /** @param withStale whether to include clients with lost keys even if they subscribe to none of the wanted keys */
-    public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted, boolean withStale) {
+    /** @param stale matches the clients to include even if they receive none of the wanted keys */
+    public static DeliveryReport of(
+            List<SubscriberEntry> all, ExpectedValues wanted, Predicate<SubscriberEntry> stale) {
         List<ClientStatus> clients = new ArrayList<>();
         List<Long> latencies = new ArrayList<>();
         Map<List<Object>, @Nullable LastChange> byKeys = new HashMap<>(); // Most clients subscribe to the same keys.
@@ -60,7 +62,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
                 byKeys.put(keys, wanted.lastFor(subscriber));
             }
             LastChange last = byKeys.get(keys);
-            if (last == null && withStale && !known.receipt().lostKeys().isEmpty()) {
+            if (last == null && stale.test(known)) {
                 last = LastChange.UNKNOWN;
             }
             if (last != null) {

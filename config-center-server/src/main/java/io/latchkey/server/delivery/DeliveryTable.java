@@ -301,11 +301,8 @@ public final class DeliveryTable {
             List<DeliveryRemark> refused = ack.refused().stream()
                     .filter(each -> subscriber.subscribesTo(each.key()))
                     .toList();
-            String path = subscriber.prefix().isEmpty()
-                    ? ConfigKey.namespacePath(namespace)
-                    : new ConfigKey(namespace, subscriber.prefix()).path();
-            boolean current =
-                    permitted.computeIfAbsent(List.of(identity, path), same -> identity.mayReadUnder(policy, path));
+            boolean current = permitted.computeIfAbsent(
+                    List.of(identity, subscriber.prefix()), same -> !subscriber.isDenied(policy));
             restricted.add(new SubscriberEntry(
                     subscriber,
                     new DeliveryAck(

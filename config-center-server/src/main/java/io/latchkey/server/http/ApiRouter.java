@@ -61,6 +61,7 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.JsonBody;
 import io.latchkey.server.http.support.PendingOutput;
 import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.ReadBarrier;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequestCredential;
 import io.latchkey.server.http.support.RequestLimiter;
@@ -100,6 +101,7 @@ final class ApiRouter {
     private final HttpContext shared;
     private final CrossSiteGuard guard;
     private final AuthorizationHandler accessCheck;
+    private final ReadBarrier readBarrier;
     private final CompatAdapter adapter;
     private final List<Endpoint> endpoints;
     private final RequestLimiter limiter;
@@ -114,6 +116,7 @@ final class ApiRouter {
         this.vertx = vertx;
         this.shared = shared;
         this.accessCheck = new AuthorizationHandler(vertx, loop, adapter);
+        this.readBarrier = new ReadBarrier(loop);
         this.adapter = adapter;
         this.guard = new CrossSiteGuard(shared.config(), accessCheck::isOpen);
         EventRoutes streams =
@@ -210,6 +213,9 @@ final class ApiRouter {
     }
 
     private void addHandlers(Route route, Endpoint endpoint) {
+        if (endpoint.acceptsConsistency()) {
+            route.handler(readBarrier::sync);
+        }
         route.handler(context -> accessCheck.check(context, endpoint));
         if (endpoint.writes()) {
             int bytesMax = endpoint.content().bytesMax(shared.config().limits());

@@ -53,13 +53,13 @@ final class StepPolicy {
             return null;
         } else if (rollout.step() == 0) {
             return beforeFirstStep();
+        } else if (rollout.isAtGate() && rollout.latest().cause() != Cause.GATE) {
+            return startStep(rollout.step() - 1); // Resuming any other pause does not decide the gate.
         } else if (rollout.isStepAccepted()) {
             // Passing a gate accepts nothing about the canaries, so one that has just disconnected must not be outrun.
             return rollout.latest().cause() == Cause.GATE && (isAnyCanaryLost() || !evidence.settled())
                     ? null
                     : advance();
-        } else if (rollout.isAtGate()) {
-            return startStep(rollout.step() - 1);
         } else if (rollout.isRepeated()) {
             return startStep(rollout.step());
         } else if (selection.addHeirs(evidence)) {

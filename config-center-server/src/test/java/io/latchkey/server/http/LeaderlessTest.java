@@ -13,6 +13,7 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,7 @@ class LeaderlessTest {
         server.namespace("app");
         engine.setOutcome(SubmissionOutcome.REJECTED);
         assertUnavailable(server.put(KEY, "x"), 503, "overloaded");
-        assertUnavailable(server.get(KEY + "?consistency=linearizable"), 503, "overloaded");
+        assertUnavailable(server.get(KEY), 503, "overloaded");
         engine.setOutcome(SubmissionOutcome.COMMITTED);
         assertThat(server.get(KEY).statusCode()).isEqualTo(404);
     }
@@ -83,7 +84,6 @@ class LeaderlessTest {
         engine.setDisk(new DiskStatus(1_000, true));
         assertUnavailable(server.put(KEY, "y"), 503, "read-only");
         assertThat(server.get(KEY).statusCode()).isEqualTo(200);
-        assertThat(server.get(KEY + "?consistency=linearizable").statusCode()).isEqualTo(200);
         JsonObject health = json(server.get("/readyz?verbose"));
         assertThat(health.getBoolean("ready")).isTrue();
         assertThat(health.getBoolean("readOnly")).isTrue();
@@ -103,7 +103,42 @@ class LeaderlessTest {
         assertUnavailable(server.put(KEY, "x"), 504, "outcome-unknown");
         engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
         assertUnavailable(server.put(KEY, "x"), 503, "not-serving");
-        assertUnavailable(server.get(KEY + "?consistency=linearizable"), 504, "no-answer");
+    }
+
+    @Test
+    void reads_need_the_leader_unless_they_are_local_or_diagnostic() {
+        engine.serve();
+        server.namespace("app");
+        server.put(KEY, "x");
+        server.close();
+        server = withRequestTimeout(300);
+        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
+
+        assertUnavailable(server.get(KEY), 504, "no-answer");
+        assertUnavailable(server.get("/api/v1/access/roles"), 504, "no-answer");
+        for (String path : List.of(KEY + "?consistency=local", "/api/v1/cluster", "/api/v1/memory", "/readyz")) {
+            assertThat(server.get(path).statusCode()).as(path).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void the_delivery_verdict_awaits_reconnecting_instances_after_an_outage() {
+        engine.serve();
+        server.namespace("app");
+        String first = json(server.put(KEY, "x")).getString("zxid");
+        assertThat(verdict(first)).isEqualTo("no-instances");
+
+        engine.loseLeader();
+        engine.serve();
+        assertThat(verdict(first)).isEqualTo("pending");
+
+        server.put(KEY, "y");
+        assertThat(verdict(first)).isEqualTo("superseded");
+    }
+
+    private String verdict(String zxid) {
+        return json(server.post("/api/v1/namespaces/app/delivery", JsonObject.of("zxid", zxid)))
+                .getString("verdict");
     }
 
     @Test

@@ -41,6 +41,21 @@ class RolloutGateTest {
     }
 
     @Test
+    void resuming_after_a_crash_at_a_gate_does_not_pass_the_gate() {
+        assertThat(shop.start("2,gate,all", true, null).runToOutcome().cause()).isEqualTo(Cause.GATE);
+        shop.canaries().get(0).stop(false);
+        shop.run(10 * HOLD_MS);
+        assertThat(shop.rollout().latest().cause()).isEqualTo(Cause.CRASHED);
+
+        shop.act(UserAction.RESUME);
+        assertThat(shop.runToOutcome().cause()).isEqualTo(Cause.GATE);
+        assertThat(shop.exposed).hasSizeLessThan(8);
+
+        shop.act(UserAction.RESUME);
+        assertThat(shop.runToOutcome().type().state).isEqualTo(RolloutState.COMPLETED);
+    }
+
+    @Test
     void resuming_a_manual_pause_does_not_pass_the_gate() {
         runToGate();
         shop.act(UserAction.PAUSE);

@@ -35,7 +35,8 @@ public final class ClientWriteValidator {
 
     static boolean needsValidation(DataTree tree, ConfigKey key) {
         FormatSettings settings = FormatSettings.withoutSchemas(tree, key.namespace());
-        return settings.check() == CheckLevel.EVERYWHERE && settings.format(key.key()) != ValueFormat.ANY;
+        return settings.check(key.key()) == CheckLevel.EVERYWHERE
+                && settings.validatedFormat(key.key()) != ValueFormat.ANY;
     }
 
     /** Validates a request on the client port. The result is null if all values are valid, and otherwise a log message. */

@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Sets a value and declares its format, unless the key's name or the namespace's settings already determine one. An
- * existing format is never overridden, so validation cannot be bypassed.
+ * Sets a value and declares its format, unless the key's name or the namespace's settings already determine one, or
+ * the key has a schema. Otherwise a writer could choose a format that bypasses validation.
  */
 public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat format) implements ConfigWrite {
     @Override
@@ -35,6 +35,7 @@ public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat
         FormatSettings settings = FormatSettings.of(config.tree(), key.namespace());
         return format == ValueFormat.ANY
                         || settings.hasKnownFormat(key.key())
+                        || settings.schema(key.key()) != null
                         || settings.count() >= FormatSettingsWrite.KEYS_MAX
                 ? plan
                 : plan.withRequests(new FormatSettingsWrite(key.namespace(), settings.with(key.key(), format), -1)

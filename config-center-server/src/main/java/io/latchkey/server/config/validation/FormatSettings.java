@@ -1,5 +1,7 @@
 package io.latchkey.server.config.validation;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.JsonHeaderCodec;
 import io.latchkey.server.config.NamespaceSettings;
@@ -11,12 +13,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The declared formats of a namespace's keys, where names do not imply them, and the policy for invalid values. Stored
- * as two lines of JSON, because the leader's rule needs only the first and schemas can be long.
+ * as two lines of JSON, of which the second has the schemas.
  *
+ * @param check the policy for keys without a schema
  * @param formats formats by key; a trailing {@code *} matches by prefix, and the longest match wins
  * @param schemas schemas by key, matched in the same way
  */
@@ -25,6 +29,15 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
 
     private static final String ALL = "*";
     private static final int VERSION = 1;
+    private static final int CACHED_CHARACTERS_MAX = 256 << 10;
+
+    /** The key is the identity of a znode's immutable data, so an entry cannot be stale. */
+    private static final Cache<byte[], FormatSettings> WITHOUT_SCHEMAS = Caffeine.newBuilder()
+            .weakKeys()
+            .maximumWeight(CACHED_CHARACTERS_MAX)
+            .weigher((byte[] data, FormatSettings settings) -> settings.weight())
+            .executor(Runnable::run)
+            .build();
 
     public FormatSettings {
         formats = Map.copyOf(formats);
@@ -37,9 +50,10 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
 
     public static FormatSettings of(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
-        if (data == null) {
-            return NONE;
-        }
+        return data == null ? NONE : decode(data);
+    }
+
+    private static FormatSettings decode(byte[] data) {
         FormatSettings head = parseHeader(data);
         Map<String, JsonObject> schemas = new TreeMap<>();
         byte[] value = JsonHeaderCodec.value(data);
@@ -48,17 +62,24 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
         return new FormatSettings(head.check, head.formats, schemas);
     }
 
-    /** Reads the settings without schemas, for the engine thread. */
+    /** Reads the settings with an empty object for each schema. This is quick enough for the engine thread. */
     static FormatSettings withoutSchemas(DataTree tree, String namespace) {
         byte[] data = data(tree, namespace);
-        return data == null ? NONE : parseHeader(data);
+        return data == null ? NONE : WITHOUT_SCHEMAS.get(data, FormatSettings::decodeWithoutSchemas);
     }
 
-    /** Returns whether the namespace has schemas, which can make validation slow even for short values. */
-    static boolean hasSchemas(DataTree tree, String namespace) {
-        byte[] data = data(tree, namespace);
-        byte[] second = data == null ? null : JsonHeaderCodec.value(data);
-        return second != null && second.length > "{}".length();
+    private static FormatSettings decodeWithoutSchemas(byte[] data) {
+        FormatSettings all = decode(data);
+        Map<String, JsonObject> schemas = new TreeMap<>(all.schemas);
+        schemas.replaceAll((keys, schema) -> new JsonObject(Map.of()));
+        return new FormatSettings(all.check, all.formats, schemas);
+    }
+
+    private int weight() {
+        int entry = 50;
+        return Stream.concat(formats.keySet().stream(), schemas.keySet().stream())
+                .mapToInt(keys -> entry + keys.length())
+                .reduce(entry, Integer::sum);
     }
 
     public static ValueFormat formatOf(DataTree tree, ConfigKey key) {
@@ -105,6 +126,17 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     public ValueFormat format(String key) {
         ValueFormat set = longest(formats, key);
         return set == null ? ValueFormat.ofKey(key) : set;
+    }
+
+    /** Returns the format in which a value is validated. A schema reads plain text as YAML, so {@code 30} is a number. */
+    ValueFormat validatedFormat(String key) {
+        ValueFormat format = format(key);
+        return schema(key) != null && (format == ValueFormat.TEXT || !hasKnownFormat(key)) ? ValueFormat.YAML : format;
+    }
+
+    /** Returns the policy for an invalid value of the key. A schema binds every writer. */
+    CheckLevel check(String key) {
+        return schema(key) != null ? CheckLevel.EVERYWHERE : check;
     }
 
     /** Returns whether the key's format is declared or implied by its name. */

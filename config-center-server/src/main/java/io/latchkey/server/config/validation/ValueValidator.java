@@ -76,10 +76,9 @@ public final class ValueValidator {
         for (Candidate candidate : candidates) {
             ConfigKey key = candidate.key();
             ZNode node = live.node(key.path());
-            // A schema applies only to values in a structured format.
             ValueFormat format = formats.computeIfAbsent(
                             key.namespace(), name -> FormatSettings.withoutSchemas(rules, name))
-                    .format(key.key());
+                    .validatedFormat(key.key());
             if (format != ValueFormat.ANY && (node == null || !Arrays.equals(node.data(), candidate.value()))) {
                 changed.add(candidate);
                 bytes += candidate.value().length + 1;
@@ -92,8 +91,8 @@ public final class ValueValidator {
         if (changed.isEmpty()) {
             return Future.succeededFuture(Verdict.VALID);
         }
-        for (String namespace : formats.keySet()) {
-            withSchemas = FormatSettings.hasSchemas(rules, namespace) ? namespace : withSchemas;
+        for (Map.Entry<String, FormatSettings> each : formats.entrySet()) {
+            withSchemas = each.getValue().schemas().isEmpty() ? withSchemas : each.getKey();
         }
         Callable<Verdict> work = () -> verdict(live, rules, changed);
         ExpansionQueue.Job job = new ExpansionQueue.Job(changed.get(0).key().namespace(), live.memoryBytes(), 0, bytes);
@@ -114,7 +113,7 @@ public final class ValueValidator {
             FormatSettings settings =
                     byNamespace.computeIfAbsent(candidate.key().namespace(), name -> FormatSettings.of(rules, name));
             String key = candidate.key().key();
-            ValueFormat format = settings.format(key);
+            ValueFormat format = settings.validatedFormat(key);
             SyntaxFault fault = SyntaxValidator.fault(format, candidate.value());
             JsonObject schema = fault == null ? settings.schema(key) : null;
             fault = schema == null ? fault : schemas.fault(schema, format, candidate.value());
@@ -123,7 +122,7 @@ public final class ValueValidator {
             String yaml = fault == null && format == ValueFormat.YAML ? SyntaxValidator.text(candidate.value()) : null;
             if (fault != null) {
                 issues.add(new ValidationIssue(key, format, fault, false));
-                rejected |= Objects.requireNonNullElse(candidate.level(), settings.check()) != CheckLevel.WARN;
+                rejected |= Objects.requireNonNullElse(candidate.level(), settings.check(key)) != CheckLevel.WARN;
             } else if (yaml != null && doubtCharacters <= DOUBT_CHARACTERS_MAX) {
                 for (SyntaxFault doubt : Yaml11AmbiguityCheck.differences(yaml)) {
                     doubtCharacters += 2L * key.length() + doubt.message().length();

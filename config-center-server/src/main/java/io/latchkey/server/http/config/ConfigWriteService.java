@@ -8,6 +8,8 @@ import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.Provenance;
+import io.latchkey.server.delivery.CanaryCheckedWrite;
+import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -23,6 +25,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Turns HTTP requests into configuration changes on behalf of their callers. */
@@ -42,6 +45,26 @@ public record ConfigWriteService(HttpLoopContext loop) {
             ConfigWrite write,
             Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
         request.respond(apply(request, provenance(request, body), write, answer));
+    }
+
+    /**
+     * Applies a promotion and responds. Without an override, it fails if a canary has rejected the values.
+     *
+     * @param promoted matches the gray release that the write publishes
+     */
+    public void promoteAndRespond(
+            ApiRequest request,
+            JsonObject body,
+            ConfigWrite write,
+            Predicate<GrayRelease> promoted,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        Provenance by = provenance(request, body);
+        ConfigWrite checked =
+                new CanaryCheckedWrite(write, promoted, loop.dependencies().deliveries());
+        request.respond(
+                by.approval().isOverridden()
+                        ? apply(request, by, write, answer)
+                        : loop.syncDeliveryStatus().compose(synced -> apply(request, by, checked, answer)));
     }
 
     /** @param answer builds the response from the applied change, on the event loop */

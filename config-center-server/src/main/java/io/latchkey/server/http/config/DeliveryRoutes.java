@@ -1,5 +1,7 @@
 package io.latchkey.server.http.config;
 
+import static io.vertx.core.http.HttpMethod.POST;
+
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.config.ConfigKey;
@@ -13,6 +15,7 @@ import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryState;
 import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.DeliveryVerdict;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
@@ -21,26 +24,38 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Endpoints that report whether a change has reached the applications. */
 public final class DeliveryRoutes {
     private static final String ZXID = "zxid";
+    private static final String KEYS = "keys";
+    private static final String RELEASES = "releases";
+    private static final String GRAY = "gray";
+    private static final String KNOWN = "known";
+    private static final String WAIT_MS = "waitMs";
     private static final String ANONYMOUS = "anonymous";
     private static final int WAIT_MS_MAX = 60_000;
     private static final int POLL_INTERVAL_MS = 20;
@@ -49,6 +64,7 @@ public final class DeliveryRoutes {
     private final KeyChangeIndex changes = new KeyChangeIndex();
     private final DeliveryTable deliveries;
     private final LongSupplier nanoClock;
+    private final ReconnectWindow reconnects;
 
     public DeliveryRoutes(HttpLoopContext loop) {
         this(loop, System::nanoTime);
@@ -58,6 +74,7 @@ public final class DeliveryRoutes {
     DeliveryRoutes(HttpLoopContext loop, LongSupplier nanoClock) {
         this.loop = loop;
         this.nanoClock = nanoClock;
+        this.reconnects = new ReconnectWindow(loop.view(), nanoClock);
         this.deliveries = loop.dependencies().deliveries();
     }
 
@@ -66,18 +83,98 @@ public final class DeliveryRoutes {
                 Endpoint.read(
                         ConfigRoutes.NAMESPACE + "/delivery",
                         RequiredPermission.someKeys(),
-                        this::delivery,
+                        this::ofChange,
                         ZXID,
-                        "known",
-                        "waitMs"),
+                        ApiRequest.KEY,
+                        KNOWN,
+                        WAIT_MS),
+                Endpoint.of(
+                                POST,
+                                ConfigRoutes.NAMESPACE + "/delivery",
+                                RequiredPermission.someKeys(),
+                                this::ofKeys,
+                                HttpLoopContext.CONSISTENCY,
+                                KNOWN,
+                                WAIT_MS)
+                        .withBody(RequestBodyType.VALUES),
                 Endpoint.read(ConfigRoutes.NAMESPACE + "/clients", RequiredPermission.someKeys(), this::subscribers));
     }
 
+    private void ofChange(ApiRequest request) {
+        String namespace = request.namespace();
+        long zxid = request.query(ZXID, 0L, "a zxid from a write response");
+        String key = request.query(ApiRequest.KEY);
+        respondOnChange(request, config -> {
+            if (key != null) {
+                return report(
+                        request,
+                        config,
+                        DeliverySubject.ofKeys(config, request.caller(), namespace, List.of(key), List.of(), zxid),
+                        false);
+            }
+            List<KeyChange> changed = changes.changedBy(config, namespace, zxid);
+            if (changed.isEmpty() && zxid != 0) {
+                throw ProblemException.notFound("zxid " + zxid + " is not a change to namespace '" + namespace
+                        + "', or all of its keys have been overwritten since");
+            }
+            List<KeyChange> readable = changed.stream()
+                    .filter(change -> request.caller().canReadKey(change.key()))
+                    .toList();
+            return report(request, config, DeliverySubject.of(readable), zxid == 0);
+        });
+    }
+
+    /** Uses POST only because the keys of a command may not fit in a URL. */
+    private void ofKeys(ApiRequest request) {
+        String namespace = request.namespace();
+        JsonObject body = request.json(Set.of(KEYS, RELEASES, ZXID, GRAY));
+        int gray = body.containsKey(GRAY) ? BodyFields.number(body, GRAY, 1, Integer.MAX_VALUE, 0) : 0;
+        if (gray != 0 && body.size() > 1) {
+            throw ProblemException.badRequest("\"gray\" cannot be combined with other fields");
+        }
+        List<String> named = body.containsKey(KEYS) ? BodyFields.texts(body, KEYS) : List.of();
+        List<Integer> releases = releases(body);
+        long zxid = zxid(body);
+        AuthenticatedCaller caller = request.caller();
+        respondOnChange(request, config -> {
+            if (gray != 0) {
+                return report(request, config, DeliverySubject.ofGray(config, caller, namespace, gray), false);
+            }
+            List<String> keys = named.isEmpty() && releases.isEmpty() ? allKeys(config, namespace) : named;
+            return report(
+                    request, config, DeliverySubject.ofKeys(config, caller, namespace, keys, releases, zxid), false);
+        });
+    }
+
+    /** Includes the deleted keys that the history retains. */
+    private List<String> allKeys(ConfigTree config, String namespace) {
+        return changes.latest(config, namespace).stream()
+                .map(change -> change.key().key())
+                .toList();
+    }
+
+    private static List<Integer> releases(JsonObject body) {
+        if (body.getValue(RELEASES, new JsonArray()) instanceof JsonArray numbers
+                && numbers.stream().allMatch(Integer.class::isInstance)) {
+            return numbers.stream().map(Integer.class::cast).distinct().toList();
+        }
+        throw ProblemException.badRequest("\"releases\" must be an array of release numbers");
+    }
+
+    private static long zxid(JsonObject body) {
+        String text = BodyFields.text(body, ZXID, "0");
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
+            throw ProblemException.badRequest("\"zxid\" must be a zxid from a write response, but is '" + text + "'");
+        }
+    }
+
     /** Responds immediately, unless the caller already has the current report and asks to wait for a change. */
-    private void delivery(ApiRequest request) {
-        int waitMs = request.query("waitMs", 0, 0, WAIT_MS_MAX);
-        if (waitMs == 0 || !revision().equals(request.query("known"))) {
-            respond(request);
+    private void respondOnChange(ApiRequest request, Function<ConfigTree, JsonObject> report) {
+        int waitMs = request.query(WAIT_MS, 0, 0, WAIT_MS_MAX);
+        if (waitMs == 0 || !revision().equals(request.query(KNOWN))) {
+            respond(request, report);
             return;
         }
         Vertx vertx = request.context().vertx();
@@ -86,7 +183,7 @@ public final class DeliveryRoutes {
         long look = vertx.setPeriodic(POLL_INTERVAL_MS, timer -> {
             if (!known.equals(revision()) || nanoClock.getAsLong() - end >= 0) {
                 vertx.cancelTimer(timer);
-                respond(request);
+                respond(request, report);
             }
         });
         RequestLimiter.onComplete(request.context(), () -> vertx.cancelTimer(look));
@@ -96,9 +193,8 @@ public final class DeliveryRoutes {
         return Long.toString(deliveries.revision());
     }
 
-    private void respond(ApiRequest request) {
+    private void respond(ApiRequest request, Function<ConfigTree, JsonObject> report) {
         String namespace = request.namespace();
-        long wanted = request.query(ZXID, 0L, "a zxid from a write response");
 
         loop.readDeliveryStatus(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
@@ -106,16 +202,7 @@ public final class DeliveryRoutes {
                     && deliveries.of(tree, namespace).isEmpty()) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            List<KeyChange> changed = changes.changedBy(config, namespace, wanted);
-            if (changed.isEmpty() && wanted != 0) {
-                throw ProblemException.notFound("zxid " + wanted + " is not a change to namespace '" + namespace
-                        + "', or all of its keys have been overwritten since");
-            }
-            List<KeyChange> readable = changed.stream()
-                    .filter(change ->
-                            request.caller().canReadKey(namespace, change.key().key()))
-                    .toList();
-            return ApiResponse.ok(report(request.caller(), config, namespace, readable, wanted == 0));
+            return ApiResponse.ok(report.apply(config));
         });
     }
 
@@ -150,44 +237,53 @@ public final class DeliveryRoutes {
                 .orElse(LastChange.UNKNOWN);
     }
 
-    private JsonObject report(
-            AuthenticatedCaller caller,
-            ConfigTree config,
-            String namespace,
-            List<KeyChange> changed,
-            boolean withStale) {
+    /** @param withLost whether to include the instances with lost keys, whichever keys they subscribe to */
+    private JsonObject report(ApiRequest request, ConfigTree config, DeliverySubject subject, boolean withLost) {
         String known = revision(); // Read the revision before the table, so that no update is missed.
+        String namespace = request.namespace();
+        AuthenticatedCaller caller = request.caller();
+        List<KeyChange> changed = subject.changes();
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
-        LastChange last = changed.isEmpty()
-                ? LastChange.NONE
-                : new LastChange(
-                        changed.getFirst().revision().zxid(),
-                        changed.getFirst().revision().timeMs());
-        long zxid = last.zxid();
         DeliveryQuery requested = DeliveryQuery.of(
                 config.tree(),
                 namespace,
-                subscriber -> byKey.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,
+                subscriber -> newest(changed, subscriber::subscribesTo)
+                        .map(last -> new LastChange(Math.max(1, last.zxid()), last.timeMs()))
+                        .orElse(null),
                 byKey::get);
-        DeliveryReport report = DeliveryReport.of(deliveries.of(config.tree(), namespace), requested, withStale);
+        DeliveryReport report = DeliveryReport.of(
+                deliveries.of(config.tree(), namespace).stream()
+                        .filter(entry -> subject.audience().test(entry.subscriber()))
+                        .toList(),
+                requested,
+                // An instance whose values are withheld has acknowledged nothing, and may be denied these very keys.
+                entry -> (entry.receipt().zxid() == 0
+                                && byKey.keySet().stream().anyMatch(entry.subscriber()::isUnderPrefix))
+                        || (withLost && !entry.receipt().lostKeys().isEmpty()));
+        DeliveryVerdict verdict = subject.superseded()
+                ? DeliveryVerdict.SUPERSEDED
+                : DeliveryVerdict.of(
+                        report,
+                        subscriber -> subscriber.isDenied(caller.policy()),
+                        reconnects.hasElapsed(config.tree(), namespace),
+                        loop.wallClockMs());
         JsonArray keys = ApiJson.array(
                 changed,
                 change -> new JsonObject()
                         .put("key", change.key().key())
                         .put("version", change.revision().version())
                         .put("kind", change.revision().kind().name()));
+        Optional<Revision> last = newest(changed, key -> true);
         JsonObject json = new JsonObject()
                 .put("namespace", namespace)
                 .put("revision", known)
-                .put(ZXID, ApiJson.zxid(zxid));
-        if (!changed.isEmpty()) {
-            Revision revision = changed.getFirst().revision();
-            json.put("author", revision.author())
-                    .put("comment", revision.comment())
-                    .put("timeMs", revision.timeMs());
-        }
-        json.put("keys", keys).put(ANONYMOUS, deliveries.anonymous().count(namespace));
+                .put("verdict", verdict.externalName())
+                .put(ZXID, ApiJson.zxid(last.map(Revision::zxid).orElse(0L)));
+        last.ifPresent(revision -> json.put("author", revision.author())
+                .put("comment", revision.comment())
+                .put("timeMs", revision.timeMs()));
+        json.put(KEYS, keys).put(ANONYMOUS, deliveries.anonymous().count(namespace));
         return counts(json, report)
                 .put(
                         "latencyMicros",
@@ -196,6 +292,13 @@ public final class DeliveryRoutes {
                                 .put("p99", report.latency(0.99))
                                 .put("max", report.latency(1)))
                 .put("clients", clients(loop, caller, namespace, report));
+    }
+
+    private static Optional<Revision> newest(List<KeyChange> changes, Predicate<String> keys) {
+        return changes.stream()
+                .filter(change -> keys.test(change.key().key()))
+                .map(KeyChange::revision)
+                .max(Comparator.comparingLong(Revision::zxid));
     }
 
     static JsonObject counts(JsonObject json, DeliveryReport report) {
@@ -216,7 +319,7 @@ public final class DeliveryRoutes {
         report.clients().stream()
                 .filter(client -> caller.canReadAnyUnder(followed(client.known().subscriber())))
                 .forEach(client -> clients.add(json(loop, caller, namespace, client, gray)
-                        .put("gray", grayReleaseNumbers(gray, client.known().subscriber()))));
+                        .put(GRAY, grayReleaseNumbers(gray, client.known().subscriber()))));
         return clients;
     }
 
@@ -295,6 +398,8 @@ public final class DeliveryRoutes {
             json.put(
                     "staleReason",
                     LostKeys.describe(namespace, readable) + ", or restart the instance without its local snapshot");
+        } else if (receipt.zxid() == 0 && subscriber.isDenied(caller.policy())) {
+            json.put("staleReason", "it lacks read permission and keeps its previous values");
         }
         return json;
     }

@@ -293,6 +293,11 @@ public record GrayRoutes(HttpLoopContext loop) {
         int number = request.number("number", "the gray release number");
         ConfigWrite write = new GrayWrite.Manual(namespace, number, new GrayWrite.Promote(namespace, number, seen));
         new ConfigWriteService(loop)
-                .applyAndRespond(request, body, write, done -> ReleaseRoutes.released(request, namespace, done));
+                .promoteAndRespond(
+                        request,
+                        body,
+                        write,
+                        gray -> gray.number() == number,
+                        done -> ReleaseRoutes.released(request, namespace, done));
     }
 }

@@ -22,7 +22,6 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
-import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -45,14 +44,12 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String BECAUSE_OF = "reviewedBecauseOf";
     private static final String ROLLOUT_BECAUSE_OF = "rolloutRequiredBecauseOf";
     private static final String INHERITED_PLAN = "inheritedRolloutPlan";
-    private static final String ROLLOUT_WARNING = "rolloutWarning";
     private static final Set<String> FIELDS = NamespaceSettings.DEFAULT
             .json()
             .putNull(VERSION)
             .putNull(BECAUSE_OF)
             .putNull(ROLLOUT_BECAUSE_OF)
             .putNull(INHERITED_PLAN)
-            .putNull(ROLLOUT_WARNING)
             .putNull(RolloutSettings.OVERLAYS)
             .putNull(RolloutSettings.PLAN)
             .putNull(RolloutSettings.REQUIRED)
@@ -101,29 +98,11 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             json.put(ROLLOUT_BECAUSE_OF, visibleName(request, base));
             return plan == null ? json : json.put(INHERITED_PLAN, plan.copy());
         }
-        String warning = overlayWarning(request, config.tree());
-        return warning == null ? json : json.put(ROLLOUT_WARNING, warning);
+        return json;
     }
 
     private static String visibleName(ApiRequest request, String namespace) {
         return request.caller().canReadAnyUnder(Resource.namespace(namespace)) ? namespace : "another namespace";
-    }
-
-    /** Describes how an overlay bypasses a rollout requirement, for either of the two namespaces; or returns null. */
-    private static @Nullable String overlayWarning(ApiRequest request, DataTree tree) {
-        String namespace = request.namespace();
-        RolloutSettings own = NamespaceSettings.of(tree, namespace).rollouts();
-        String base = own.required()
-                ? (own.overlays() ? null : namespace)
-                : NamespaceSettings.baseOf(
-                        tree, namespace, settings -> settings.rollouts().required());
-        if (base == null || !request.caller().canReadAnyUnder(Resource.namespace(base))) {
-            return null;
-        }
-        return "the rollout requirement of '" + base + "' does not cover overlays such as '"
-                + (own.required() ? base + "-prod" : namespace)
-                + "', which its Spring and Apollo clients can also read; to cover them, run 'latchkey namespace " + base
-                + " --rollout-overlays true'";
     }
 
     /** Omitted fields are reset to their defaults, except for the safety controls, which must not be disabled by accident. */

@@ -2,6 +2,7 @@ package io.latchkey.server.http.rollout;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.write.ConfigWrite;
@@ -33,6 +34,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -191,12 +193,13 @@ public record RolloutRoutes(HttpLoopContext loop) {
         JsonObject body = request.json(action == UserAction.PROMOTE ? OF_PROMOTE : OF_CONTROL);
         ConfigWrite write = new RolloutWrite.Control(
                 request.namespace(), number, action, BodyFields.expectedVersion(body), loop.wallClockMs());
-        new ConfigWriteService(loop)
-                .applyAndRespond(
-                        request,
-                        body,
-                        write,
-                        done -> ApiResponse.ok(
-                                detailAfterWrite(request, done.after().tree(), number)));
+        Function<ConfigWriter.AppliedChange, ApiResponse> answer =
+                done -> ApiResponse.ok(detailAfterWrite(request, done.after().tree(), number));
+        if (action == UserAction.PROMOTE) {
+            new ConfigWriteService(loop)
+                    .promoteAndRespond(request, body, write, gray -> gray.rollout() == number, answer);
+        } else {
+            new ConfigWriteService(loop).applyAndRespond(request, body, write, answer);
+        }
     }
 }

@@ -107,6 +107,10 @@ public final class ApiRequest {
         }
     }
 
+    boolean needsSync() {
+        return ReadBarrier.needsSync(context, endpoint);
+    }
+
     /** Gives {@link #caller} its current permissions, for the response to a write, which must no longer fail. */
     public void refreshPermissions() {
         AuthorizationHandler.setPolicy(context, loop().policy(loop().view().tree()));

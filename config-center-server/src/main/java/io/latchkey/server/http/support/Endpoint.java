@@ -45,7 +45,7 @@ public record Endpoint(
         return new Endpoint(method, template, permission, Set.of(query), action, content, false, false, false);
     }
 
-    /** Creates an operation that reads the local tree or, on request, a linearizable one. */
+    /** Creates an operation that reads linearizably or, on request, from the local tree. */
     public static Endpoint read(
             String template, RequiredPermission permission, EndpointHandler action, String... query) {
         List<String> all = new ArrayList<>(List.of(query));
@@ -100,6 +100,10 @@ public record Endpoint(
      */
     boolean requiresSync() {
         return writes() && permission.verb() != Action.READ && permission.verb() != Action.LOCK;
+    }
+
+    public boolean acceptsConsistency() {
+        return query.contains(HttpLoopContext.CONSISTENCY);
     }
 
     public boolean writes() {

@@ -40,9 +40,6 @@ public record HttpLoopContext(
         AccessWriter accessWriter) {
     public static final String CONSISTENCY = "consistency";
 
-    private static final String LOCAL = "local";
-    private static final String LINEARIZABLE = "linearizable";
-
     public ZabServer engine() {
         return dependencies.engine();
     }
@@ -118,8 +115,8 @@ public record HttpLoopContext(
     }
 
     /**
-     * Responds from the local tree, which may be slightly stale. With {@code consistency=linearizable}, the tree
-     * contains everything committed before the request arrived.
+     * Responds from a tree that contains everything committed before the request arrived. With {@code
+     * consistency=local}, it may be slightly stale.
      */
     public void read(ApiRequest request, Function<DataTree, ApiResponse> reading) {
         request.respond(tree(request).map(tree -> {
@@ -142,11 +139,15 @@ public record HttpLoopContext(
      * before this call. Responds with 503 if that cannot be established.
      */
     public void readDeliveryStatus(ApiRequest request, Function<DataTree, ApiResponse> reading) {
+        request.respond(syncDeliveryStatus().compose(synced -> inBackground(request, reading)));
+    }
+
+    /** Completes once the delivery table has everything that any server knew before this call, or fails with 503. */
+    public Future<?> syncDeliveryStatus() {
         requireServing();
-        request.respond(withTimeout(cluster().syncGossip().get())
+        return withTimeout(cluster().syncGossip().get())
                 .recover(failure -> Future.failedFuture(ProblemException.notServing("the delivery status is unknown: "
-                        + failure.getMessage() + "; retry, or check the servers with 'latchkey status'")))
-                .compose(synced -> inBackground(request, reading)));
+                        + failure.getMessage() + "; retry, or check the servers with 'latchkey status'")));
     }
 
     private Future<ApiResponse> inBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
@@ -173,14 +174,7 @@ public record HttpLoopContext(
 
     private Future<DataTree> requestedTree(ApiRequest request) {
         requireServing();
-        String consistency = request.query(CONSISTENCY);
-        if (consistency == null || consistency.equals(LOCAL)) {
-            return withTimeout(reads.tree());
-        } else if (!consistency.equals(LINEARIZABLE)) {
-            throw ProblemException.badRequest(
-                    "consistency must be " + LOCAL + " or " + LINEARIZABLE + ", but is '" + consistency + "'");
-        }
-        return withTimeout(view.sync());
+        return withTimeout(request.needsSync() ? view.sync() : reads.tree());
     }
 
     /** Returns this server's wall clock, in epoch milliseconds. */

@@ -104,6 +104,7 @@ public final class ProblemException extends RuntimeException {
             case HISTORY_GONE -> of(410, "history-gone", "History no longer available", detail);
             case REVIEW_NEEDED -> of(409, "review-needed", "Review required", detail);
             case ROLLOUT_NEEDED -> of(409, "rollout-required", "Rollout required", detail);
+            case CANARY_REFUSED -> of(409, "canary-refused", "Rejected by a canary", detail);
             case MALFORMED -> {
                 JsonArray findings = ApiJson.array(rejection.findings(), ValidationIssue::json);
                 yield new ProblemException(

@@ -162,6 +162,31 @@ class FormatApiTest {
     }
 
     @Test
+    void a_schema_binds_every_writer_without_a_check_level() throws Exception {
+        put("bound/keys/pool.max", "5");
+        formats("bound", "{\"keys\": {\"pool*\": {\"schema\": {\"type\": \"integer\"}}}}");
+
+        assertThat(put("bound/keys/pool.max", "many").statusCode()).isEqualTo(422);
+        assertThat(put("bound/keys/pool.json", "{broken").statusCode()).isEqualTo(422);
+        assertThat(server.put(
+                                "/api/v1/tree?path=/config/bound/pool.min",
+                                "{\"value\": \"few\"}",
+                                "Content-Type",
+                                "application/json")
+                        .statusCode())
+                .isEqualTo(422);
+        CountDownLatch connected = new CountDownLatch(1);
+        try (ZooKeeper stock =
+                new ZooKeeper("127.0.0.1:" + server.clientPort(), 20_000, event -> connected.countDown())) {
+            connected.await();
+            assertThat(errorCode(() -> stock.setData("/config/bound/pool.max", "many".getBytes(), -1)))
+                    .isEqualTo(KeeperException.Code.BADARGUMENTS);
+            stock.setData("/config/bound/pool.max", "6".getBytes(), -1);
+        }
+        assertThat(server.get(API + "bound/keys/pool.max?raw").body()).isEqualTo("6");
+    }
+
+    @Test
     void check_mode_everywhere_also_validates_client_port_writes() throws Exception {
         put("everywhere/keys/app.yaml", "a: 1");
         put("everywhere/keys/plain", "1");

@@ -22,14 +22,10 @@ class RolloutOverlayApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void requirement_covers_overlays_on_request_and_warns_otherwise() {
+    void requirement_covers_overlays_unless_disabled() {
         publish("base", "max", "1");
-        settings("base", "'rolloutRequired': true, 'rolloutPlan': {'steps': ['1', 'gate']}");
         publish("base-test", "max", "1");
-        assertThat(read("base/settings").getString("rolloutWarning")).contains("base --rollout-overlays true");
-        assertThat(read("base-test/settings").getString("rolloutWarning")).contains("'base-test'");
-
-        ok(put(API + "base/settings", read("base/settings").put("rolloutOverlays", true), admin));
+        settings("base", "'rolloutRequired': true, 'rolloutPlan': {'steps': ['1', 'gate']}");
 
         for (String overlay : List.of("base-test", "base-prod-eu", "base%2Bdb", "application", "application-prod")) {
             assertRequiresRollout(send(overlay + "/releases", CHANGE));

@@ -43,11 +43,25 @@ class LaggingServerTest {
             engine.commitElsewhere(new Request.Multi(List.of(
                     new Request.SetData("/latchkey/access", null, Request.ANY_VERSION),
                     new Request.Delete("/latchkey/access/tokens/" + token.getString("id"), Request.ANY_VERSION))));
-            assertThat(status(server, "/api/v1/namespaces", robot))
+            assertThat(status(server, "/api/v1/namespaces?consistency=local", robot))
                     .as("the lagging server has not applied the change")
                     .isEqualTo(200);
             assertThat(server.delete(USERS + "/root", "Authorization", robot).statusCode())
                     .isEqualTo(401);
+        }
+    }
+
+    @Test
+    void a_plain_read_returns_what_another_server_has_acknowledged() {
+        ScriptedEngine engine = ScriptedEngine.serving();
+        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine)) {
+            server.publish("orders", "max", "1");
+
+            engine.commitElsewhere(new Request.SetData("/config/orders/max", new byte[] {'2'}, Request.ANY_VERSION));
+
+            assertThat(server.get(ORDERS + "/keys/max?raw&consistency=local").body())
+                    .isEqualTo("1");
+            assertThat(server.get(ORDERS + "/keys/max?raw").body()).isEqualTo("2");
         }
     }
 

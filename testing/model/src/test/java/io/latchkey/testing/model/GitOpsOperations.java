@@ -57,14 +57,10 @@ final class GitOpsOperations {
             Invariant.OUTCOMES.checkEquals(
                     200, run.inspect("PUT", path, settings).status(), "saving the overlay rule");
         }
-        boolean covered = policy.rolloutRequired() && settings.getBoolean("rolloutOverlays", false);
+        boolean covered = policy.rolloutRequired() && settings.getBoolean("rolloutOverlays", true);
         String overlay = base.path() + Run.pick(random, List.of("-prod", "-prod-eu", "%2Bdb"));
         JsonObject change = Run.body(Map.of("added", "1"));
         JsonObject dryRun = change.copy().put("dryRun", true);
-        Invariant.WARNED.checkEquals(
-                policy.rolloutRequired() && !covered,
-                run.inspect(path).json().containsKey("rolloutWarning"),
-                "the warning about overlays");
         Invariant.STAGED.checkEquals(
                 covered,
                 run.inspect("POST", overlay + "/releases", dryRun).json().getBoolean("rolloutNeeded", false),

@@ -95,11 +95,15 @@ final class Namespace {
             return maximum == Integer.MAX_VALUE ? maximum : maximum + 1;
         }
 
+        boolean hasSchema() {
+            return maximum != Integer.MAX_VALUE;
+        }
+
         /** @param requested the validation level of the request, or null */
         boolean rejects(String key, String value, String requested) {
-            boolean enforced = !(requested == null ? check : requested).equals("warn");
+            boolean enforced = requested == null ? hasSchema() || !check.equals("warn") : !requested.equals("warn");
             return enforced
-                    && (key.endsWith(".json") || declaredJson.contains(key))
+                    && (hasSchema() || key.endsWith(".json") || declaredJson.contains(key))
                     && Values.number(value) >= exclusiveMaximum();
         }
     }

@@ -87,7 +87,7 @@ class PlantedMistakesTest {
                 mistake(
                         "the client port does not validate",
                         "config/validation/ClientWriteValidator",
-                        "settings.check() == CheckLevel.EVERYWHERE",
+                        "settings.check(key.key()) == CheckLevel.EVERYWHERE",
                         "settings.check() == null"),
                 mistake(
                         "the webhook hides the override of a rollback",

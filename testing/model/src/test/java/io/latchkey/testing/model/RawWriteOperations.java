@@ -41,8 +41,9 @@ final class RawWriteOperations {
     }
 
     static Origin clientPortOrigin(Namespace namespace) {
-        // Only the level "everywhere" applies to the client port.
-        boolean validated = namespace.policy().check().equals("everywhere");
+        // Only a schema and the level "everywhere" apply to the client port.
+        boolean validated =
+                namespace.policy().hasSchema() || namespace.policy().check().equals("everywhere");
         return new Origin("", Set.of(), Set.of(), false, false, false, validated ? null : "warn");
     }
 

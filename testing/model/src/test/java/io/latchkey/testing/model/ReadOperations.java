@@ -29,6 +29,7 @@ final class ReadOperations {
                                     "/deleted",
                                     "/changes?after=ZXID",
                                     "/delivery",
+                                    "/delivery?key=KEY",
                                     "/clients",
                                     "/keys/KEY?at=RELEASE",
                                     "/history/KEY",
@@ -116,6 +117,20 @@ final class ReadOperations {
                     .list("entries")
                     .forEach(entry -> actual.put(entry.getString("key"), entry.getString("value")));
             Invariant.OUTCOMES.checkEquals(expected, actual, "the values");
+        }
+        checkVerdict(new Attempt(run, attempt.actor, namespace).readsOnly(), keys.getFirst());
+    }
+
+    /** No instance outlives its operation, so no change is in effect. */
+    private static void checkVerdict(Attempt attempt, String key) {
+        Namespace namespace = attempt.namespace;
+        if (attempt.rejectIf(!attempt.account.canRead(namespace, key), Rejection.FORBIDDEN)
+                .mayRejectIf(namespace.value(key) == null, Rejection.NOT_FOUND)
+                .send("POST", namespace.path() + "/delivery", JsonObject.of("keys", JsonArray.of(key)))) {
+            String verdict = attempt.response().json().getString("verdict");
+            Invariant.OUTCOMES.check(
+                    verdict.equals("no-instances") || verdict.equals("pending"),
+                    () -> "the verdict without instances is " + verdict);
         }
     }
 

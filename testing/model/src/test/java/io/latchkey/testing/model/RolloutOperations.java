@@ -196,6 +196,17 @@ final class RolloutOperations {
         return namespace.rollouts.get(gray.rollout());
     }
 
+    private static void checkRejectedValuesCannotBePromoted(Run run, Namespace namespace, Instance instance) {
+        namespace.grays.forEach((number, gray) -> {
+            if (gray.change().values().keySet().stream()
+                    .anyMatch(key -> instance.hasGrayValue(key, number) && instance.hasRejected(key, number))) {
+                String path = namespace.path() + "/rollouts/" + gray.rollout() + "/promote";
+                Invariant.OUTCOMES.checkEquals(
+                        409, run.inspect("POST", path, new JsonObject()).status(), "promoting rejected values");
+            }
+        });
+    }
+
     /** Runs an instance for a while. It is healthy, rejects the gray values that it receives, or rejects them unseen. */
     private static void runInstance(Run run, Random random) {
         Attempt attempt = run.attempt(random);
@@ -230,7 +241,9 @@ final class RolloutOperations {
                     namespace.rollouts.put(gray.rollout(), rollout.withHarm(rollout.harmed() || received));
                 }
             }));
-            instance.poll();
+            if (instance.poll()) {
+                checkRejectedValuesCannotBePromoted(run, namespace, instance);
+            }
             RolloutObserver.advance(run, 3_000);
             if (behavior > 1) {
                 attendGate(run, random, namespace);
