@@ -3,6 +3,7 @@ package io.latchkey.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.description.DescriptionImport;
 import io.latchkey.cli.config.publish.ChangePlan;
 import io.latchkey.cli.config.publish.PlanExecutor;
@@ -105,7 +106,7 @@ public final class RestoreCommand extends PrintingCommand {
                 ? new BackupSource.OfStream(context().stdin(), "standard input")
                 : new BackupSource.OfFile(file);
         if (keys.wanted()) {
-            return print(keys.publish(backup, humanOutput(), this::printNote));
+            return print(keys.publish(backup, humanOutput(), this::printNote, this::print));
         }
         ServerDataOptions.DataDirectories to = data.find(context());
         try {
@@ -170,13 +171,18 @@ public final class RestoreCommand extends PrintingCommand {
         @Mixin
         private final ApiOptions api = new ApiOptions();
 
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         boolean wanted() {
             return only != null;
         }
 
         /** Shows the differences and publishes them, unless this is a dry run. */
-        CommandResult publish(BackupSource backup, PrintWriter out, Consumer<String> output)
+        CommandResult publish(
+                BackupSource backup, PrintWriter out, Consumer<String> output, Consumer<CommandResult> print)
                 throws InterruptedException {
+            delivery.validate();
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
@@ -222,7 +228,7 @@ public final class RestoreCommand extends PrintingCommand {
                 output.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
                         + " and left unchanged; --prune deletes such keys");
             }
-            return new CommandResult(done, List.of()).with(exitCode);
+            return run.awaitDelivery(delivery, new CommandResult(done, List.of()).with(exitCode), print);
         }
 
         private static ConfigTree load(BackupSource backup) {

@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  latchkey apply -f config --dry-run",
             "  latchkey apply -f config -m \"$(git log -1 --format='%%h %%s')\"",
+            "  latchkey apply -f config --wait 30s            fail unless all instances use the values",
             "  latchkey apply -f config --steps 1,25%%,all     publish in steps, and wait for the outcome",
             "  latchkey apply -f config --prune               also delete keys that have no file",
             "  latchkey apply -f config --prune --owns 'shop*'  also prune namespaces that have no directory"
@@ -133,7 +134,7 @@ public final class ApplyCommand extends ApiCommand {
                 out.println("undo with: " + back);
             }
         }
-        return outcome.asResult();
+        return run.awaitDelivery(rollouts.delivery(), outcome.asResult(), this::print);
     }
 
     private boolean isOwned(String namespace) {

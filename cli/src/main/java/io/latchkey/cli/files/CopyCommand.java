@@ -3,6 +3,7 @@ package io.latchkey.cli.files;
 import io.latchkey.cli.config.description.DescriptionImport;
 import io.latchkey.cli.config.description.KeyDescriptions;
 import io.latchkey.cli.config.publish.ChangePlan;
+import io.latchkey.cli.config.publish.PlanExecutor;
 import io.latchkey.cli.config.publish.PlanOptions;
 import io.latchkey.cli.config.publish.RolloutOptions;
 import io.latchkey.cli.config.value.RemoteValues;
@@ -71,8 +72,9 @@ public final class CopyCommand extends KeyCommand {
         if (prune && !only.isEmpty()) {
             throw usageError("--prune and --only cannot be combined");
         }
-        if (draft && rollouts.isRequested()) {
-            throw usageError("--draft cannot be combined with the options of a rollout");
+        rollouts.validate();
+        if (draft) {
+            rollouts.rejectForDrafts();
         }
         KeyName target = ImportCommand.folder(to);
         RemoteValues values = RemoteValues.read(client(), ImportCommand.folder(from), at);
@@ -104,11 +106,10 @@ public final class CopyCommand extends KeyCommand {
             CommandResult saved = DraftBatch.saveAll(client, List.of(plan), options, this::printNote);
             return saved.with(descriptions.store(target, texts));
         }
-        CommandResult result = options.executor(client, rollouts, humanOutput(), this::printNote)
-                .perform(List.of(plan))
-                .asResult();
+        PlanExecutor run = options.executor(client, rollouts, humanOutput(), this::printNote);
+        CommandResult result = run.perform(List.of(plan)).asResult();
         if (result.exitCode() == ExitCode.OK) {
-            return result.with(descriptions.store(target, texts));
+            return run.awaitDelivery(rollouts.delivery(), result.with(descriptions.store(target, texts)), this::print);
         }
         descriptions.skip(target, texts);
         return result;

@@ -145,9 +145,11 @@ public final class ImportCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (draft && rollouts.isRequested()) {
-            throw usageError("--draft cannot be combined with the options of a rollout");
-        } else if (origin == SourceFormat.spring && !split.isSpecified()) {
+        rollouts.validate();
+        if (draft) {
+            rollouts.rejectForDrafts();
+        }
+        if (origin == SourceFormat.spring && !split.isSpecified()) {
             if (namespace == null || from != null || !environment.isEmpty() || released != null) {
                 throw usageError("--from spring requires a directory, and no namespace, --env or --released; use '"
                         + SpringRepository.COMMAND + "'");
@@ -199,8 +201,8 @@ public final class ImportCommand extends ApiCommand {
             }
             return saved;
         }
-        PlanExecutor.Outcome outcome = options.executor(client, rollouts, humanOutput(), this::printNote)
-                .perform(plans);
+        PlanExecutor run = options.executor(client, rollouts, humanOutput(), this::printNote);
+        PlanExecutor.Outcome outcome = run.perform(plans);
         ArrayNode done = outcome.results();
         int exitCode = outcome.exitCode();
         int imported = done.size() - (exitCode == ExitCode.OK ? 0 : 1);
@@ -210,7 +212,7 @@ public final class ImportCommand extends ApiCommand {
             exitCode = Math.max(exitCode, storeMetadata(client, one, descriptions));
             printSummary(one, before.get(i), done.get(i));
         }
-        return new CommandResult(done, List.of()).with(exitCode);
+        return run.awaitDelivery(rollouts.delivery(), new CommandResult(done, List.of()).with(exitCode), this::print);
     }
 
     /** Returns the exit code. */

@@ -67,7 +67,7 @@ final class LockHistoryOptions {
     }
 
     private static String address(@Nullable String path, boolean lost, @Nullable PastTime from, @Nullable PastTime to) {
-        return "/locks/history?consistency=linearizable&lost=" + lost
+        return "/locks/history?lost=" + lost
                 + (path == null ? "" : "&path=" + KeyName.encode(path))
                 + (from == null ? "" : "&fromMs=" + from.firstMs())
                 + (to == null ? "" : "&toMs=" + to.lastMs());

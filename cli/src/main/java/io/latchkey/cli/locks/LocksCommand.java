@@ -45,8 +45,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class LocksCommand extends ApiCommand {
     private static final long PAUSE_MILLIS = 1_000;
-    /** Requests a linearizable read, because the responding server may lag behind the one that reported the change. */
-    private static final String LINEARIZABLE = "&consistency=linearizable";
 
     private static final String HISTORY = "history";
 
@@ -366,7 +364,7 @@ public final class LocksCommand extends ApiCommand {
         }
         ChangeStream events = new ChangeStream(client(), "/locks/events", this::note);
         while (true) {
-            events.consume(event -> !event.type().equals("locks") || refresh(address + LINEARIZABLE));
+            events.consume(event -> !event.type().equals("locks") || refresh(address));
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS); // Then open a new stream, which starts with an event.
         }
     }

@@ -159,16 +159,7 @@ public final class ApiClient {
     public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws InterruptedException {
         refreshToken();
-        Kind kind = Kind.of(method, Kind.WRITE);
-        String target = kind == Kind.READ ? linearizable(path) : path;
-        return authenticator.send(new ApiCall(method, target, headers, body, kind, Duration.ZERO));
-    }
-
-    /** Commands decide from the configuration what to write, so a stale read could skip a write and report success. */
-    private static String linearizable(String path) {
-        return path.startsWith("/namespaces")
-                ? path + (path.contains("?") ? "&" : "?") + "consistency=linearizable"
-                : path;
+        return authenticator.send(new ApiCall(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO));
     }
 
     /**

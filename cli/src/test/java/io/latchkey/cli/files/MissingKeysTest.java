@@ -129,14 +129,15 @@ class MissingKeysTest {
     }
 
     @Test
-    void put_wait_warns_about_denied_instances() throws Exception {
+    void put_wait_fails_while_an_instance_is_denied() throws Exception {
         launch("is in sync", "sync", "web", path("conf"));
         grant("lock web/");
 
         CliRun put = server.run(
                 "put", "web/db/url", "next", "--wait", "1s", "--user", "ann", "--password-file", path("password"));
 
-        assertThat(put.err()).contains("may lack read permission");
+        assertThat(put.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(put.err()).contains("0 of 1", "lacks read permission");
     }
 
     @Test

@@ -255,7 +255,7 @@ class SyncCommandTest {
                     () -> !server.runOk("delivery", "web").contains("web-1"));
             CliRun strict = server.run("put", "web/site.conf", "three", "--wait", "300s", "--strict");
             assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(strict.err()).contains("no instance has confirmed");
+            assertThat(strict.err()).contains("no instance is subscribed");
             assertThat(server.run(
                                     "sync",
                                     "web/site.conf",

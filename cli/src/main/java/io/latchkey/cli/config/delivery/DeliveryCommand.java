@@ -65,11 +65,6 @@ public final class DeliveryCommand extends ApiCommand {
         }
     }
 
-    /** Requests a delivery report. The header keeps the server from counting unconfirmed clients as applied. */
-    static JsonNode fetch(ApiClient client, String path) throws InterruptedException {
-        return client.send("GET", path, Map.of("Latchkey-Delivery-States", "unconfirmed"), null);
-    }
-
     /** Describes the subscribers that cannot acknowledge, if there are any. */
     static Optional<String> anonymousNote(JsonNode report) {
         int count = report.path("anonymous").asInt();
@@ -107,7 +102,7 @@ public final class DeliveryCommand extends ApiCommand {
 
     private CommandResult report() throws InterruptedException {
         String path = KeyName.parsePrefix(namespace).namespaceApiPath();
-        JsonNode report = fetch(client(), path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + shownRevision);
+        JsonNode report = client().get(path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + shownRevision);
         shownRevision = next(report, POLL_MS);
         if (asJson()) {
             return new CommandResult(report, List.of());

@@ -3,171 +3,135 @@ package io.latchkey.cli.config.delivery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The {@code --wait} and {@code --strict} options: waits until applications have applied a published change. */
+/** The {@code --wait} and {@code --strict} options: waits for the server's verdict on a published change. */
 public final class DeliveryWait {
     /** Long-poll timeout, short enough that the command does not overrun {@code --wait}. */
     private static final int POLL_MS = 200;
 
     private static final int LISTED_MAX = 10;
     private static final String APPLIED = "applied";
-    private static final String UNCONFIRMED = "unconfirmed";
-    private static final String OFFLINE = "offline";
-
-    /** A client that disconnected this recently may be reconnecting to another server. */
-    private static final long RECONNECT_MS = 30_000;
+    private static final String WHERE_CONNECTED = "applied-where-connected";
 
     @Option(
             names = "--wait",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description =
-                    "Wait up to TIME, for example 10s, until every connected instance has applied the change. Otherwise"
-                            + " list the instances and exit with " + ExitCode.FAILED
-                            + ". An unconfirmed change succeeds with a warning.")
+            description = "Wait up to TIME, for example 10s, until every running instance uses the change. Exit with "
+                    + ExitCode.FAILED + " if one does not, or if there is none. The change stays published.")
     private @Nullable Duration timeout;
 
     @Option(
             names = "--strict",
-            description = "With --wait: also exit with " + ExitCode.FAILED
-                    + " if the change is still unconfirmed after TIME, or if no instance has confirmed it.")
+            description = "With --wait: also fail if an instance has been offline for 30 s or more.")
     private boolean strict;
 
-    public boolean isRequested() {
-        return timeout != null;
+    /** Returns the time to wait, or null without {@code --wait}. */
+    public @Nullable Duration timeout() {
+        return timeout;
     }
 
-    public boolean isStrictWithoutWait() {
-        return strict && timeout == null;
+    /** Reports invalid options. Call it before publishing. */
+    public void validate() {
+        if (strict && timeout == null) {
+            throw new CliException(ExitCode.USAGE, "--strict requires --wait");
+        }
     }
 
     /**
-     * Waits for the current value of each key, even if an earlier command published it. Returns immediately if {@code
-     * --wait} was not given.
-     *
-     * @param published the response to the write: a key or a release
-     * @throws CliException listing the applications that have not applied the change
+     * Prints the result of a successful command, and then waits for its changes. Without {@code --wait}, or after a
+     * failure, it returns the result instead.
      */
-    public void await(
-            ApiClient client,
-            KeyName name,
-            List<String> keys,
-            JsonNode published,
-            Consumer<String> print,
-            Consumer<String> warn)
+    public CommandResult after(
+            CommandResult result, Consumer<CommandResult> print, ApiClient client, List<AwaitedChange> changes)
             throws InterruptedException {
-        if (timeout == null) {
-            return;
+        if (timeout == null || result.exitCode() != ExitCode.OK) {
+            return result;
         }
-        List<AwaitedChange> changes = AwaitedChange.of(client, name, keys, published);
-        long start = System.nanoTime();
+        print.accept(result);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        int exitCode = ExitCode.OK;
         for (AwaitedChange change : changes) {
-            try {
-                await(client, change, start, timeout, print, warn);
-            } catch (CliException e) {
-                if (strict || !change.earlier() || e.exitCode() != ExitCode.NOT_FOUND) {
-                    throw e;
-                }
-                // Imported keys have no history, and therefore no delivery status.
-                warn.accept("WARNING: cannot verify " + change.what() + ": " + e.getMessage());
+            CommandResult outcome = outcome(change, await(client, change, deadline));
+            print.accept(outcome);
+            exitCode = Math.max(exitCode, outcome.exitCode());
+        }
+        return CommandResult.NONE.with(exitCode);
+    }
+
+    private JsonNode await(ApiClient client, AwaitedChange change, long deadline) throws InterruptedException {
+        String path = change.target().namespaceApiPath() + "/delivery?";
+        try {
+            JsonNode report = client.poll(path, change.query(), Duration.ZERO);
+            long left = deadline - System.nanoTime();
+            while (left > 0 && mayStillSucceed(report.path("verdict").asText())) {
+                String next = path + DeliveryCommand.next(report, POLL_MS);
+                report = client.awaitingNewToken(
+                        Duration.ofNanos(left), () -> client.poll(next, change.query(), Duration.ofMillis(POLL_MS)));
+                left = deadline - System.nanoTime();
             }
+            return report;
+        } catch (CliException e) {
+            throw new CliException(
+                    e.exitCode(), "the change was published, but its delivery status is unknown: " + e.getMessage());
         }
     }
 
-    /** @param start shared by all changes, so that the command waits only once for an offline instance */
-    private void await(
-            ApiClient client,
-            AwaitedChange change,
-            long start,
-            Duration atMost,
-            Consumer<String> print,
-            Consumer<String> warn)
-            throws InterruptedException {
-        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        KeyName name = change.target();
-        JsonNode report = change.fetch(client, "");
-        // The change may be old, so the latest time in the report is the best estimate of the servers' clock.
-        long startMs = report.path("clients")
+    private boolean mayStillSucceed(String verdict) {
+        return verdict.equals("pending")
+                || verdict.equals("unconfirmed")
+                || (strict && verdict.equals(WHERE_CONNECTED));
+    }
+
+    private CommandResult outcome(AwaitedChange change, JsonNode report) {
+        List<String> notes = new ArrayList<>(DeliveryCommand.unreadWarnings(report));
+        DeliveryCommand.anonymousNote(report).ifPresent(note -> notes.add("WARNING: " + note));
+        String verdict = report.path("verdict").asText();
+        int all = report.path("clients").size();
+        String others = instancesWithout(report);
+        String count = report.path(APPLIED).asInt() + " of " + all + (all == 1 ? " instance has " : " instances have ")
+                + change.what() + (others.isEmpty() ? "" : ": " + others);
+        if (verdict.equals(APPLIED) || (verdict.equals(WHERE_CONNECTED) && !strict)) {
+            return new CommandResult(null, List.of(count), notes, ExitCode.OK);
+        }
+        notes.add("the change was published, but "
+                + switch (verdict) {
+                    case "no-instances" ->
+                        all > 0
+                                ? "no instance is connected; " + count
+                                : "no instance is subscribed to " + change.target()
+                                        + "; check the name, or omit --wait if none is running";
+                    case "superseded" ->
+                        "another change has replaced it; see: latchkey releases "
+                                + KeyName.shellQuote(change.target().namespace());
+                    default ->
+                        others.isEmpty()
+                                ? "instances may still be reconnecting after a restart or an outage of the server; run"
+                                        + " the command again"
+                                : count;
+                });
+        return new CommandResult(null, List.of(), notes, ExitCode.FAILED);
+    }
+
+    private static String instancesWithout(JsonNode report) {
+        List<String> lines = report.path("clients")
                 .valueStream()
-                .mapToLong(instance -> instance.path("sinceMs").asLong())
-                .reduce(report.path("timeMs").asLong(), Math::max);
-        while (isInProgress(report, startMs + waitedMs) && waitedMs < atMost.toMillis()) {
-            String next = DeliveryCommand.next(report, POLL_MS);
-            report = client.awaitingNewToken(atMost.minusMillis(waitedMs), () -> change.fetch(client, next));
-            waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        }
-        DeliveryCommand.unreadWarnings(report).forEach(warn);
-        DeliveryCommand.anonymousNote(report).ifPresent(note -> warn.accept("WARNING: " + note));
-        int offline = report.path(OFFLINE).asInt();
-        int connected = report.path("clients").size() - offline;
-        int all = connected == 0 ? offline : connected;
-        int unconfirmed = strict ? 0 : report.path(UNCONFIRMED).asInt();
-        int done = report.path(APPLIED).asInt() + unconfirmed;
-        String result = all == 0
-                ? "no instance is subscribed to " + name
-                : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + change.what()
-                        + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
-        if (all == 0) {
-            warnAboutStaleInstances(client, name, warn);
-        }
-        if (done < all) {
-            throw new CliException(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
-        }
-        if (strict && done == 0 && change.latest()) {
-            throw new CliException("the change was published, but no instance has confirmed it: " + result);
-        }
-        clients(report, UNCONFIRMED::equals).forEach(line -> warn.accept("WARNING: " + line));
-        print.accept(
-                offline == 0
-                        ? result
-                        : result + "; not connected: " + String.join("; ", clients(report, OFFLINE::equals)));
-    }
-
-    /** The report of a change omits the instances that may not read it. */
-    private static void warnAboutStaleInstances(ApiClient client, KeyName name, Consumer<String> warn)
-            throws InterruptedException {
-        List<String> stale = clients(client.get(name.namespaceApiPath() + "/clients"), "pending"::equals);
-        if (!stale.isEmpty()) {
-            warn.accept("WARNING: these instances of '" + name.namespace()
-                    + "' are not up to date and may lack read permission: " + String.join("; ", stale));
-        }
-    }
-
-    /** An application may confirm a change asynchronously, so {@code --strict} keeps waiting for that. */
-    private boolean isInProgress(JsonNode report, long nowMs) {
-        if (report.path("pending").asInt() > 0
-                || (strict && report.path(UNCONFIRMED).asInt() > 0)) {
-            return true;
-        }
-        return report.path("clients")
-                .valueStream()
-                .anyMatch(client -> client.path("state").asText().equals(OFFLINE)
-                        && client.path("sinceMs").asLong() + RECONNECT_MS > nowMs);
-    }
-
-    private static List<String> clients(JsonNode report, Predicate<String> ofState) {
-        List<String> lines = new ArrayList<>();
-        for (JsonNode client : report.path("clients")) {
-            if (ofState.test(client.path("state").asText())) {
-                lines.add(DeliveryCommand.name(client) + ": " + DeliveryCommand.stateWithReason(client));
-            }
-        }
-        if (lines.size() > LISTED_MAX) {
-            int more = lines.size() - LISTED_MAX;
-            lines.subList(LISTED_MAX, lines.size()).clear();
-            lines.add("and " + more + " more; see 'latchkey delivery'");
-        }
-        return lines;
+                .filter(client -> !client.path("state").asText().equals(APPLIED))
+                .map(client -> DeliveryCommand.name(client) + ": " + DeliveryCommand.stateWithReason(client))
+                .toList();
+        return String.join("; ", lines.subList(0, Math.min(lines.size(), LISTED_MAX)))
+                + (lines.size() > LISTED_MAX
+                        ? "; and " + (lines.size() - LISTED_MAX) + " more; see 'latchkey delivery'"
+                        : "");
     }
 }

@@ -3,12 +3,15 @@ package io.latchkey.cli.config.draft;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
 import io.latchkey.cli.config.gray.AudienceOptions;
 import io.latchkey.cli.config.gray.GrayCommand;
 import io.latchkey.cli.config.publish.AuthorOptions;
 import io.latchkey.cli.config.publish.Publisher;
 import io.latchkey.cli.config.publish.ReleaseOptions;
+import io.latchkey.cli.config.publish.RolloutCommand;
 import io.latchkey.cli.config.publish.RolloutPlan;
 import io.latchkey.cli.config.publish.RolloutPlanOptions;
 import io.latchkey.cli.config.publish.VersionOption;
@@ -297,6 +300,9 @@ public final class DraftsCommand extends CommandGroup {
         @Mixin
         private final ForceOption check = new ForceOption();
 
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
 
@@ -314,23 +320,30 @@ public final class DraftsCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
+            delivery.validate();
+            KeyName name = KeyName.parsePrefix(namespace);
             ObjectNode body = signature.attribution().body();
             body.set("drafts", Json.tree(keys.isEmpty() ? true : keys));
             if (direct) {
                 body.put("rollout", false);
             }
-            JsonNode answer = client().sendJson(
-                            "POST",
-                            KeyName.parsePrefix(namespace).namespaceApiPath() + "/releases",
-                            check.headers(),
-                            body);
+            JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/releases", check.headers(), body);
             ForceOption.printWarnings(answer, this::printNote);
             if (answer.has("gray")) {
-                String gray = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/"
-                        + answer.path("gray").asText();
+                String gray =
+                        name.namespaceApiPath() + "/gray/" + answer.path("gray").asText();
                 GrayCommand.warnAboutAudience(client().get(gray), this::printNote);
             }
-            return new CommandResult(answer, Publisher.outcome(answer));
+            CommandResult result = new CommandResult(answer, Publisher.outcome(answer));
+            if (answer.has("rollout") && delivery.timeout() != null) {
+                print(result);
+                return RolloutCommand.awaitRollout(
+                        client(), name, answer.path("rollout").asInt(), delivery, humanOutput(), this::print);
+            }
+            AwaitedChange change = answer.has("gray")
+                    ? AwaitedChange.ofGray(name, answer.path("gray").asInt())
+                    : AwaitedChange.ofResponse(name, List.of(), answer);
+            return delivery.after(result, this::print, client(), List.of(change));
         }
     }
 

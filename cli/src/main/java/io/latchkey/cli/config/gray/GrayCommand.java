@@ -3,9 +3,10 @@ package io.latchkey.cli.config.gray;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryCommand;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
-import io.latchkey.cli.config.publish.Attribution;
 import io.latchkey.cli.config.publish.AuthorOptions;
 import io.latchkey.cli.config.publish.PlanPreview;
 import io.latchkey.cli.config.publish.Publisher;
@@ -123,6 +124,9 @@ public final class GrayCommand extends CommandGroup {
         @Mixin
         private final ForceOption check = new ForceOption();
 
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         @Option(
                 names = "--priority",
                 paramLabel = "N",
@@ -134,6 +138,7 @@ public final class GrayCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
+            delivery.validate();
             KeyName name = value.key();
             ObjectNode body =
                     signature.attribution().body().put("priority", priority).put("dryRun", dryRun);
@@ -152,13 +157,14 @@ public final class GrayCommand extends CommandGroup {
                 answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
                 return new CommandResult(answer, lines);
             }
-            String number = answer.path("number").asText();
-            return new CommandResult(
+            int number = answer.path("number").asInt();
+            CommandResult result = new CommandResult(
                     answer,
                     name.namespace() + " gray release " + number + ": " + clients
                             + (count == 1 ? "receives it" : "receive it")
                             + "; publish it to all instances with: latchkey gray promote " + name.namespace() + " "
                             + number);
+            return delivery.after(result, this::print, client(), List.of(AwaitedChange.ofGray(name, number)));
         }
     }
 
@@ -171,6 +177,9 @@ public final class GrayCommand extends CommandGroup {
             },
             footer = "  latchkey gray widen orders 1 --percent 50")
     static final class WidenGray extends ApiCommand {
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         @Mixin
         private final AuthorOptions signature = new AuthorOptions();
 
@@ -185,7 +194,9 @@ public final class GrayCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number;
+            delivery.validate();
+            KeyName name = KeyName.parsePrefix(namespace);
+            String path = name.namespaceApiPath() + "/gray/" + number;
             Map<String, String> headers = signature.attribution().headers();
             ObjectNode rules = audience.addTo(ApiClient.object());
             ApiClient client = client();
@@ -193,10 +204,11 @@ public final class GrayCommand extends CommandGroup {
             JsonNode answer = client.sendJson("PUT", path, headers, rules);
             warnAboutDropped(before, answer);
             warnAboutAudience(answer, this::printNote);
-            return new CommandResult(
+            CommandResult result = new CommandResult(
                     answer,
                     namespace + " gray release " + number + ": "
                             + answer.path("clients").size() + " instances now receive it");
+            return delivery.after(result, this::print, client, List.of(AwaitedChange.ofGray(name, number)));
         }
 
         private void warnAboutDropped(JsonNode before, JsonNode after) {
@@ -227,23 +239,20 @@ public final class GrayCommand extends CommandGroup {
         @Parameters(index = "1", paramLabel = "NUMBER", description = "Gray release number; see 'latchkey gray list'.")
         private int number;
 
-        /**
-         * Returns the resulting release, or null if the gray release was aborted.
-         */
-        abstract @Nullable JsonNode end(String path, Attribution by) throws InterruptedException;
+        final KeyName namespace() {
+            return KeyName.parsePrefix(namespace);
+        }
+
+        final String path() {
+            return namespace().namespaceApiPath() + "/gray/" + number;
+        }
 
         final JsonNode currentStatus() throws InterruptedException {
             return status(client(), namespace, number, this::printNote);
         }
 
-        @Override
-        protected final CommandResult execute() throws InterruptedException {
-            JsonNode release =
-                    end(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number, signature.attribution());
-            String now = release == null
-                    ? "aborted; its instances revert to the published values"
-                    : "promoted to all instances; " + Publisher.outcome(release);
-            return new CommandResult(release, namespace + " gray release " + number + " " + now);
+        final CommandResult result(@Nullable JsonNode release, String outcome) {
+            return new CommandResult(release, namespace + " gray release " + number + " " + outcome);
         }
     }
 
@@ -254,16 +263,29 @@ public final class GrayCommand extends CommandGroup {
                 "  latchkey gray promote orders 1 -m 'canary is healthy'",
                 "  latchkey gray promote orders 1 --force      overwrite values published in the meantime",
                 "",
-                "To bypass the review in an emergency:",
+                "To bypass the review or a canary's rejection in an emergency:",
                 "  latchkey gray promote orders 1 --override -m 'checkout is down'"
             })
     static final class Promote extends EndGray {
         @Option(names = "--force", description = "Overwrite values that were published after the gray release started.")
         private boolean force;
 
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         @Override
-        JsonNode end(String path, Attribution by) throws InterruptedException {
-            ObjectNode body = by.body();
+        protected CommandResult execute() throws InterruptedException {
+            delivery.validate();
+            JsonNode release = promote(path());
+            return delivery.after(
+                    result(release, "promoted to all instances; " + Publisher.outcome(release)),
+                    this::print,
+                    client(),
+                    List.of(AwaitedChange.ofResponse(namespace(), List.of(), release)));
+        }
+
+        private JsonNode promote(String path) throws InterruptedException {
+            ObjectNode body = signature.attribution().body();
             if (force) {
                 body.put("force", true);
             }
@@ -310,10 +332,9 @@ public final class GrayCommand extends CommandGroup {
             footer = "  latchkey gray abort orders 1")
     static final class Abort extends EndGray {
         @Override
-        @Nullable
-        JsonNode end(String path, Attribution by) throws InterruptedException {
-            client().send("DELETE", path, by.headers(), null);
-            return null;
+        protected CommandResult execute() throws InterruptedException {
+            client().send("DELETE", path(), signature.attribution().headers(), null);
+            return result(null, "aborted; its instances revert to the published values");
         }
     }
 }

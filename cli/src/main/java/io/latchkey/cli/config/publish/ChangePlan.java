@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * The changes needed to bring keys to a desired state.
  *
  * @param to the namespace and key prefix
- * @param unchanged the number of keys already in that state
+ * @param unchanged the keys that are already in that state
  * @param declaration null unless the plan is the source of truth for its keys
  */
 public record ChangePlan(
         KeyName to,
         List<Step> steps,
-        int unchanged,
+        List<String> unchanged,
         boolean createsNamespace,
         @Nullable Declaration declaration) {
     /** The action for a key. */
@@ -59,20 +59,21 @@ public record ChangePlan(
 
     public ChangePlan {
         steps = List.copyOf(steps);
+        unchanged = List.copyOf(unchanged);
     }
 
     ChangePlan(KeyName to, List<Step> steps) {
-        this(to, steps, 0, false, null);
+        this(to, steps, List.of(), false, null);
     }
 
     /** @param prune whether to delete keys that are not in the desired state */
     public static ChangePlan of(KeyName to, Map<String, byte[]> wanted, RemoteValues live, boolean prune) {
         List<Step> steps = new ArrayList<>();
-        int unchanged = 0;
+        List<String> unchanged = new ArrayList<>();
         for (Map.Entry<String, byte[]> one : wanted.entrySet()) {
             RemoteValues.Value current = live.byKey().get(one.getKey());
             if (current != null && Arrays.equals(current.bytes(), one.getValue())) {
-                unchanged++;
+                unchanged.add(to.key() + one.getKey());
             } else {
                 StepType kind = current == null ? StepType.ADD : StepType.CHANGE;
                 steps.add(new Step(kind, to.key() + one.getKey(), one.getValue(), current));

@@ -74,7 +74,7 @@ public final class NamespaceCommand extends KeyCommand {
             paramLabel = "true|false",
             description =
                     "If rollouts are required, also require them for overlay namespaces such as NAMESPACE-prod and"
-                            + " application, which Spring and Apollo clients read too. Default: false.")
+                            + " application, which Spring and Apollo clients read too. Default: true.")
     private @Nullable Boolean rolloutOverlays;
 
     @Option(
@@ -166,12 +166,10 @@ public final class NamespaceCommand extends KeyCommand {
                         + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
-        new NamespacePlan(settings, false).printWarning(this::printNote);
         Table table = new Table("SETTING", "VALUE");
         settings.properties().stream()
                 .filter(each -> !each.getKey()
                         .equals("version")) // The version only guards against overwriting a concurrent update.
-                .filter(each -> !each.getKey().equals(NamespacePlan.WARNING))
                 .forEach(each -> table.row(
                         each.getKey(),
                         List.of(NamespacePlan.PLAN, NamespacePlan.INHERITED_PLAN)

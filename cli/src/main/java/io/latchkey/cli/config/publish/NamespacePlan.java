@@ -7,7 +7,6 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,6 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
     static final String PLAN = "rolloutPlan";
     static final String REQUIRED = "rolloutRequired";
     static final String INHERITED_PLAN = "inheritedRolloutPlan";
-    static final String WARNING = "rolloutWarning";
 
     static NamespacePlan read(ApiClient client, KeyName namespace) throws InterruptedException {
         try {
@@ -62,12 +60,5 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
     /** Returns whether this is an overlay that the requirement of another namespace covers. */
     private boolean isInherited() {
         return settings != null && settings.has("rolloutRequiredBecauseOf");
-    }
-
-    /** Warns if an overlay can bypass this namespace's requirement, or if this is such an overlay. */
-    void printWarning(Consumer<String> notes) {
-        if (settings != null && settings.has(WARNING)) {
-            notes.accept("WARNING: " + settings.path(WARNING).asText());
-        }
     }
 }

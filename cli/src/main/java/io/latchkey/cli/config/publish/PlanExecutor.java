@@ -3,6 +3,8 @@ package io.latchkey.cli.config.publish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ public final class PlanExecutor {
     private final @Nullable RolloutOptions rollouts;
     private final PrintWriter out;
     private final Map<ChangePlan, PlanPreview> shown = new HashMap<>();
+    private final List<AwaitedChange> executed = new ArrayList<>();
 
     /** @param results the JSON result for each plan, up to the first whose rollout does not complete */
     public record Outcome(ArrayNode results, int exitCode) {
@@ -144,6 +148,7 @@ public final class PlanExecutor {
                     verifyClaimsOfRollouts(routes.subList(0, i));
                 }
                 exitCode = execute(routes.get(i), result);
+                recordForWait(plans.get(i), result.path("releases"));
             }
         } catch (CliException e) {
             throw e.exitCode() == ExitCode.ROLLOUT_ENDED ? e : withProgress(e, done);
@@ -153,6 +158,21 @@ public final class PlanExecutor {
                 .forEach(plan ->
                         out.println(plan.to().namespace() + ": not changed, because a rollout did not complete"));
         return new Outcome(done, exitCode);
+    }
+
+    private void recordForWait(ChangePlan plan, JsonNode releases) {
+        List<String> keys = new ArrayList<>(plan.unchanged());
+        plan.changes().forEach(step -> keys.add(step.key()));
+        if (!dryRun && !keys.isEmpty()) {
+            executed.add(
+                    AwaitedChange.of(plan.to(), keys, releases.valueStream().toList()));
+        }
+    }
+
+    /** Waits for the executed plans as {@link DeliveryWait#after} does. */
+    public CommandResult awaitDelivery(DeliveryWait wait, CommandResult result, Consumer<CommandResult> print)
+            throws InterruptedException {
+        return wait.after(result, print, publisher.client(), executed);
     }
 
     /** A newer job cannot claim a namespace that does not exist yet or whose directory it lacks, but it claims these. */
@@ -255,8 +275,6 @@ public final class PlanExecutor {
         }
         if (parts.isEmpty()) {
             out.println(plan.to().namespace() + ": nothing to change");
-        } else if (rollouts != null) {
-            rollouts.warnIfNewOverlay(publisher, plan.to());
         }
     }
 
@@ -301,14 +319,15 @@ public final class PlanExecutor {
         shown.put(plan, preview);
         List<String> lines = dryRun ? preview.lines(publisher.values()) : preview.summary(publisher.values());
         lines.forEach(out::println);
-        if (plan.unchanged() > 0) {
-            out.println("  " + plan.to().namespace() + ": " + plan.unchanged() + " unchanged");
+        if (!plan.unchanged().isEmpty()) {
+            out.println("  " + plan.to().namespace() + ": " + plan.unchanged().size() + " unchanged");
         }
     }
 
     private ObjectNode json(ChangePlan plan) {
-        ObjectNode json =
-                ApiClient.object().put("namespace", plan.to().namespace()).put("unchanged", plan.unchanged());
+        ObjectNode json = ApiClient.object()
+                .put("namespace", plan.to().namespace())
+                .put("unchanged", plan.unchanged().size());
         json.set("changes", Objects.requireNonNull(shown.get(plan)).json(publisher.values()));
         json.putArray("releases");
         return json;

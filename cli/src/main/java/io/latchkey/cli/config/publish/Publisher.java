@@ -2,6 +2,8 @@ package io.latchkey.cli.config.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.ValueFormatter;
@@ -12,7 +14,9 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ValueOutput;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +53,15 @@ public record Publisher(
         JsonNode release = send(request);
         onAccepted.run();
         return new CommandResult(release, outcome(release));
+    }
+
+    /** Waits for a submitted change as {@link DeliveryWait#after} does. */
+    CommandResult awaitDelivery(ChangeRequest request, CommandResult submitted, Consumer<CommandResult> print)
+            throws InterruptedException {
+        List<String> keys = request.changes().stream().map(KeyChange::key).toList();
+        JsonNode response = Objects.requireNonNullElseGet(submitted.json(), ApiClient::object);
+        return follow.delivery()
+                .after(submitted, print, client, List.of(AwaitedChange.ofResponse(request.target(), keys, response)));
     }
 
     /** Sends a change as a release or a rollout, and returns the response without following it. */

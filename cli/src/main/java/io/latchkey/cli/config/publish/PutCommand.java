@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.PlannedChange;
@@ -54,9 +53,6 @@ public final class PutCommand extends ApiCommand {
     private final ForceOption check = new ForceOption();
 
     @Mixin
-    private final DeliveryWait delivery = new DeliveryWait();
-
-    @Mixin
     private final RolloutOptions rollouts = new RolloutOptions();
 
     @Parameters(
@@ -97,12 +93,6 @@ public final class PutCommand extends ApiCommand {
         if (value != null && !files.isEmpty()) {
             throw usageError("VALUE and --file cannot be combined");
         }
-        if (delivery.isStrictWithoutWait()) {
-            throw usageError("--strict requires --wait");
-        }
-        if (at != null && delivery.isRequested()) {
-            throw usageError("--at cannot be combined with --wait");
-        }
         rollouts.follow().rejectIf(at != null, "cannot be combined with --at");
         boolean folder = files.size() > 1 || (!files.isEmpty() && isFolder());
         KeyName target = folder ? KeyName.parsePrefix(key) : KeyName.parse(key);
@@ -134,20 +124,8 @@ public final class PutCommand extends ApiCommand {
                     RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
                             + scheduled.arguments());
         }
-        CommandResult result = publisher.submit(request, rollouts.detaches(), onAccepted);
-        if (plan != null) {
-            return result;
-        }
-        print(result);
-        rollouts.warnIfNewOverlay(publisher, target);
-        delivery.await(
-                client(),
-                target,
-                changes.stream().map(KeyChange::key).toList(),
-                Objects.requireNonNull(result.json()),
-                asJson() ? this::printNote : out()::println,
-                this::printNote);
-        return CommandResult.NONE;
+        return publisher.awaitDelivery(
+                request, publisher.submit(request, rollouts.detaches(), onAccepted), this::print);
     }
 
     /** Returns whether the target is a folder, in which files become keys under their own names. */

@@ -12,7 +12,7 @@ public final class ReleaseOptions {
     @Option(
             names = "--override",
             description =
-                    "Bypass review and a required rollout. Requires --comment and the administer permission on the namespace.")
+                    "Bypass review, a required rollout and a canary's rejection. Requires --comment and the administer permission on the namespace.")
     private boolean override;
 
     public ValueOutput values() {

@@ -66,9 +66,10 @@ public final class RmCommand extends KeyCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
         boolean namespace = !key.endsWith("/") && KeyName.parsePrefix(key).key().isEmpty();
-        if (namespace && rollouts.isRequested()) {
-            throw usageError("the deletion of a namespace cannot be rolled out; to delete its keys, use " + key
-                    + "/ --recursive");
+        rollouts.validate();
+        if (namespace && (rollouts.isRequested() || rollouts.delivery().timeout() != null)) {
+            throw usageError("the deletion of a namespace cannot be rolled out or awaited; to delete its keys, use "
+                    + key + "/ --recursive");
         } else if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
         } else if (namespace
@@ -97,7 +98,8 @@ public final class RmCommand extends KeyCommand {
         }
         publisher.noteProperties(request);
         CommandResult result = publisher.submit(request, rollouts.detaches());
-        return plan == null ? new CommandResult(result.json(), name + " deleted") : result;
+        return publisher.awaitDelivery(
+                request, plan == null ? new CommandResult(result.json(), name + " deleted") : result, this::print);
     }
 
     private Publisher publisher(PrintWriter out) {
@@ -151,7 +153,7 @@ public final class RmCommand extends KeyCommand {
             run.show(plan);
             confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
         }
-        return delete(run, plan, report, what, namespace);
+        return run.awaitDelivery(rollouts.delivery(), delete(run, plan, report, what, namespace), this::print);
     }
 
     static String counted(int number, String what) {

@@ -3,6 +3,8 @@ package io.latchkey.cli.config.publish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.RemoteValues;
@@ -43,6 +45,9 @@ public final class RollbackCommand extends ApiCommand {
 
     @Mixin
     private final AuthorOptions signature = new AuthorOptions();
+
+    @Mixin
+    private final DeliveryWait delivery = new DeliveryWait();
 
     @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE.")
     private String key = "";
@@ -99,6 +104,7 @@ public final class RollbackCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
+        delivery.validate();
         long ways =
                 Stream.of(version, undone, release, at).filter(Objects::nonNull).count();
         if (ways == 0 && !withSettings && !KeyName.parsePrefix(key).key().isEmpty()) {
@@ -157,7 +163,13 @@ public final class RollbackCommand extends ApiCommand {
                         + KeyName.shellQuote(name.namespace()) + " " + number);
             }
         }
-        return new CommandResult(responses.size() == 1 ? responses.get(0) : responses, List.of());
+        List<JsonNode> numbers =
+                responses.valueStream().map(response -> response.path("number")).toList();
+        return delivery.after(
+                new CommandResult(responses.size() == 1 ? responses.get(0) : responses, List.of()),
+                this::print,
+                client,
+                List.of(AwaitedChange.of(name, List.of(), numbers)));
     }
 
     private static boolean isEnded(ArrayNode responses, String rollout) {
@@ -270,8 +282,13 @@ public final class RollbackCommand extends ApiCommand {
                         name.apiPath("rollback"),
                         VersionOption.conditions(expected != null ? expected : currentVersion(name)),
                         signature.attribution().body().put("version", version));
-        return new CommandResult(
-                answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
+        return delivery.after(
+                new CommandResult(
+                        answer,
+                        name + " version " + answer.path("version").asText() + ", restored from version " + version),
+                this::print,
+                client(),
+                List.of(AwaitedChange.ofResponse(name, List.of(name.key()), answer)));
     }
 
     /**

@@ -147,6 +147,10 @@ public record Rollout(JsonNode json) {
         return json.has("gray");
     }
 
+    boolean isInProgress() {
+        return isActive() && hasStarted();
+    }
+
     boolean isUnverified() {
         return json.path("unverified").asBoolean();
     }

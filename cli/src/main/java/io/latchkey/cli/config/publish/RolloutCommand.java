@@ -2,6 +2,8 @@ package io.latchkey.cli.config.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.config.delivery.AwaitedChange;
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.PlannedChange;
@@ -13,6 +15,7 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,42 +99,84 @@ public final class RolloutCommand extends CommandGroup {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "NUMBER",
-                description = "Rollout number. Default: the one in progress, otherwise the only scheduled one.")
+                description =
+                        "Rollout number. Default: the one in progress, otherwise the latest. Required for a scheduled change.")
         private @Nullable Integer number;
 
-        /** @param changing whether the command changes the rollout, and therefore must not guess between several */
-        String apiPath(ApiClient client, boolean changing) throws InterruptedException {
+        /** A change that is still scheduled must not hide the outcome of the rollout that the user is watching. */
+        String pathToShow(ApiClient client) throws InterruptedException {
             if (number != null) {
                 return path(namespace) + "/" + number;
             }
+            List<Rollout> all = list(client);
+            return all.stream()
+                    .filter(Rollout::isInProgress)
+                    .findFirst()
+                    .or(() -> all.stream().filter(each -> !each.isActive()).findFirst())
+                    .orElseGet(() -> Collections.min(
+                            all,
+                            Comparator.comparing(
+                                    each -> Objects.requireNonNull(each.plan().at()))))
+                    .apiPath();
+        }
+
+        /**
+         * The rollout that the user is watching may just have ended, so a scheduled change is never the default. It can
+         * even have started since, if it was waiting for that rollout.
+         *
+         * @param advances whether the action can deliver the values to further instances
+         */
+        String pathToChange(ApiClient client, boolean advances) throws InterruptedException {
+            if (number != null) {
+                return path(namespace) + "/" + number;
+            }
+            List<Rollout> all = list(client);
+            Rollout chosen = all.stream()
+                    .filter(Rollout::isInProgress)
+                    .findFirst()
+                    .or(() -> all.stream().filter(Rollout::isActive).findFirst())
+                    .orElse(all.getFirst());
+            if (chosen.isActive() && chosen.plan().at() != null && (advances || !chosen.hasStarted())) {
+                throw new CliException(
+                        ExitCode.USAGE,
+                        chosen.name() + " is a scheduled change, so NUMBER must be specified; nothing was changed."
+                                + " See: latchkey rollout list " + KeyName.shellQuote(namespace));
+            }
+            return chosen.apiPath();
+        }
+
+        private List<Rollout> list(ApiClient client) throws InterruptedException {
             List<Rollout> all = Rollout.list(client, KeyName.parsePrefix(namespace));
             if (all.isEmpty()) {
                 throw new CliException(ExitCode.NOT_FOUND, "namespace '" + namespace + "' has no rollouts");
             }
-            List<Rollout> active = all.stream().filter(Rollout::isActive).toList();
-            Rollout chosen = active.stream()
-                    .filter(Rollout::hasStarted)
-                    .findFirst()
-                    .orElseGet(() -> active.isEmpty() ? all.get(0) : nextScheduled(active, changing));
-            return path(namespace) + "/" + chosen.number();
+            return all;
         }
+    }
 
-        private Rollout nextScheduled(List<Rollout> scheduled, boolean changing) {
-            if (changing && scheduled.size() > 1) {
-                List<String> numbers = scheduled.stream()
-                        .map(each -> String.valueOf(each.number()))
-                        .toList();
-                throw new CliException(
-                        ExitCode.USAGE,
-                        "namespace '" + namespace + "' has several scheduled rollouts (" + String.join(", ", numbers)
-                                + "), so NUMBER must be specified; see: latchkey rollout list "
-                                + KeyName.shellQuote(namespace));
-            }
-            return Collections.min(
-                    scheduled,
-                    Comparator.comparing(
-                            each -> Objects.requireNonNull(each.plan().at())));
-        }
+    /** Follows a rollout that another request has created, and waits for it as {@link DeliveryWait#after} does. */
+    public static CommandResult awaitRollout(
+            ApiClient client,
+            KeyName namespace,
+            int number,
+            DeliveryWait delivery,
+            PrintWriter out,
+            Consumer<CommandResult> print)
+            throws InterruptedException {
+        Consumer<String> notes = note -> print.accept(CommandResult.NONE.withNote(note));
+        Rollout rollout = new Rollout(client.get(namespace.namespaceApiPath() + "/rollouts/" + number));
+        CommandResult outcome = new RolloutFollower(
+                        client, new FollowOptions(delivery), new Attribution("", "", false), out, notes)
+                .report(rollout, true);
+        // The command has already printed its JSON.
+        return delivery.after(
+                new CommandResult(null, outcome.lines()).with(outcome.exitCode()), print, client, changesOf(outcome));
+    }
+
+    private static List<AwaitedChange> changesOf(CommandResult outcome) {
+        Rollout rollout = new Rollout(Objects.requireNonNull(outcome.json()));
+        return List.of(
+                AwaitedChange.ofResponse(KeyName.parsePrefix(rollout.namespace()), rollout.keys(), rollout.json()));
     }
 
     /** A command that can print a rollout's progress until it pauses or ends. */
@@ -141,6 +186,16 @@ public final class RolloutCommand extends CommandGroup {
 
         final RolloutFollower follower(Attribution by) {
             return new RolloutFollower(client(), following, by, humanOutput(), this::printNote);
+        }
+
+        final CommandResult awaitDelivery(CommandResult outcome) throws InterruptedException {
+            if (following.delivery().timeout() != null
+                    && outcome.exitCode() == ExitCode.OK
+                    && new Rollout(Objects.requireNonNull(outcome.json())).isActive()) {
+                return outcome.withNote("the change is scheduled, so it is not in effect yet")
+                        .with(ExitCode.ROLLOUT_PAUSED);
+            }
+            return following.delivery().after(outcome, this::print, client(), changesOf(outcome));
         }
     }
 
@@ -212,7 +267,7 @@ public final class RolloutCommand extends CommandGroup {
                     this::printNote);
             ChangeRequest request = new ChangeRequest(name, changes, requested);
             publisher.noteProperties(request);
-            return dryRun ? preview(publisher.preview(request)) : publisher.submit(request, detach);
+            return dryRun ? preview(publisher.preview(request)) : awaitDelivery(publisher.submit(request, detach));
         }
 
         private CommandResult preview(JsonNode response) {
@@ -261,9 +316,9 @@ public final class RolloutCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             following.rejectIf(!follow, "requires --follow");
-            Rollout rollout = new Rollout(client().get(target.apiPath(client(), false)));
+            Rollout rollout = new Rollout(client().get(target.pathToShow(client())));
             following.check().requireGate(rollout.plan());
-            return follower(new Attribution("", "", false)).report(rollout, follow);
+            return awaitDelivery(follower(new Attribution("", "", false)).report(rollout, follow));
         }
     }
 
@@ -304,7 +359,7 @@ public final class RolloutCommand extends CommandGroup {
         protected final CommandResult execute() throws InterruptedException {
             Rollout rollout = new Rollout(client().sendJson(
                             "POST",
-                            target.apiPath(client(), true) + "/" + action,
+                            target.pathToChange(client(), action.equals("resume")) + "/" + action,
                             signature.attribution().body()));
             String next = rollout.mayStillHaveValue().isEmpty()
                     ? ""
@@ -351,7 +406,7 @@ public final class RolloutCommand extends CommandGroup {
     @Command(
             name = "promote",
             description =
-                    "Publish a rollout or a scheduled release to all instances now.%nIf the namespace requires reviews or rollouts, this requires --override.",
+                    "Publish a rollout or a scheduled release to all instances now.%nThis requires --override if a canary has rejected the values, or the namespace requires reviews or rollouts.",
             footer = "  latchkey rollout promote orders -m 'fixes the outage'")
     static final class Promote extends ApiCommand {
         @Mixin
@@ -360,15 +415,20 @@ public final class RolloutCommand extends CommandGroup {
         @Mixin
         private final ReleaseOptions signature = new ReleaseOptions();
 
+        @Mixin
+        private final DeliveryWait delivery = new DeliveryWait();
+
         @Override
         protected CommandResult execute() throws InterruptedException {
+            delivery.validate();
             Rollout rollout = new Rollout(client().sendJson(
                             "POST",
-                            target.apiPath(client(), true) + "/promote",
+                            target.pathToChange(client(), true) + "/promote",
                             signature.attribution().body()));
-            return new CommandResult(
+            CommandResult result = new CommandResult(
                     rollout.json(),
                     rollout.name() + " completed" + (rollout.release() != 0 ? " as release " + rollout.release() : ""));
+            return delivery.after(result, this::print, client(), changesOf(result));
         }
     }
 
@@ -387,7 +447,7 @@ public final class RolloutCommand extends CommandGroup {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "NUMBER",
-                description = "Rollout number. Default: the latest failed one.")
+                description = "Rollout number. Default: the latest failed one that was not scheduled.")
         private @Nullable Integer number;
 
         @Mixin
@@ -414,21 +474,21 @@ public final class RolloutCommand extends CommandGroup {
                             failed.apiPath() + "/retry",
                             check.headers(),
                             overwrite ? by.body().put("overwrite", true) : by.body());
-            return follower(by).reportNew(new Rollout(started), !detach);
+            return awaitDelivery(follower(by).reportNew(new Rollout(started), !detach));
         }
 
         private Rollout latestFailed() throws InterruptedException {
             List<Rollout> all = Rollout.list(client(), KeyName.parsePrefix(namespace));
             return all.stream()
-                    // An old cancelled change must not be published by accident.
-                    .filter(each -> !each.state().equals("cancelled") || each.equals(all.get(0)))
+                    // Another user's scheduled change must not be published by accident.
+                    .filter(each -> each.plan().at() == null)
                     .filter(Rollout::isRetryable)
                     .findFirst()
                     .orElseThrow(
                             () -> new CliException(
                                     ExitCode.NOT_FOUND,
                                     "namespace '" + namespace
-                                            + "' has no failed rollout whose values are retained; for a cancelled change, specify NUMBER"));
+                                            + "' has no failed rollout whose values are retained; for a scheduled change, specify NUMBER"));
         }
     }
 

@@ -81,7 +81,7 @@ record RolloutFollower(
         List<String> lines = new ArrayList<>(RolloutReport.current(rollout));
         lines.addAll(RolloutReport.advice(rollout));
         if (follow && continuesAutomatically(rollout)) {
-            notes.accept("--timeout has elapsed, and " + rollout.name()
+            notes.accept(options.timeoutOption() + " has elapsed, and " + rollout.name()
                     + " has not ended; follow it with: latchkey rollout status " + rollout.arguments()
                     + " --follow --timeout TIME");
             return new CommandResult(rollout.json(), lines).with(ExitCode.ROLLOUT_PAUSED);

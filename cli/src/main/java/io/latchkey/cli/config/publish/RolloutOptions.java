@@ -1,12 +1,11 @@
 package io.latchkey.cli.config.publish;
 
+import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,13 +33,22 @@ public final class RolloutOptions {
     @Option(names = "--detach", description = "Exit once a rollout has started.")
     private boolean detach;
 
-    /** The namespaces that had no settings to read, usually because the change creates them. */
-    private final Set<String> absent = new HashSet<>();
-
     private final Map<String, NamespacePlan> policies = new HashMap<>();
 
     public boolean isRequested() {
         return rollout || steps.areGiven() || follow.check().isGiven();
+    }
+
+    public DeliveryWait delivery() {
+        return follow.delivery();
+    }
+
+    /** Rejects the options that make no sense for drafts, which instances do not receive. */
+    public void rejectForDrafts() {
+        if (isRequested() || delivery().timeout() != null) {
+            throw new CliException(
+                    ExitCode.USAGE, "--draft cannot be combined with --wait or the options of a rollout");
+        }
     }
 
     boolean detaches() {
@@ -69,10 +77,6 @@ public final class RolloutOptions {
         }
         NamespacePlan policy = policy(publisher, namespace);
         if (!policy.isDefault() && !isRequested()) {
-            policy.printWarning(publisher.notes());
-            if (policy.settings() == null) {
-                absent.add(namespace.namespace());
-            }
             return null;
         }
         RolloutPlan plan = steps.applyTo(policy.plan());
@@ -88,18 +92,5 @@ public final class RolloutOptions {
             policies.put(namespace.namespace(), policy);
         }
         return policy;
-    }
-
-    /** Warns after a direct publish has created an overlay that bypasses a rollout requirement. */
-    void warnIfNewOverlay(Publisher publisher, KeyName namespace) throws InterruptedException {
-        try {
-            if (absent.remove(namespace.namespace())) {
-                NamespacePlan.read(publisher.client(), namespace).printWarning(publisher.notes());
-            }
-        } catch (CliException e) {
-            publisher
-                    .notes()
-                    .accept("the change was published, but the namespace's settings cannot be read: " + e.getMessage());
-        }
     }
 }

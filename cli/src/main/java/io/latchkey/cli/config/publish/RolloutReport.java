@@ -241,7 +241,9 @@ final class RolloutReport {
     }
 
     private static String resumeWithoutEvidence(Rollout rollout) {
-        if (rollout.step() == 0 && rollout.json().has("coverage")) {
+        if (rollout.json().path("steps").path(rollout.step() - 1).asText().equals("gate")) {
+            return "repeat the previous step and return to the gate";
+        } else if (rollout.step() == 0 && rollout.json().has("coverage")) {
             return "run the holds and complete unverified";
         }
         return rollout.blocking().isEmpty()

@@ -50,8 +50,8 @@ public final class FormatsCommand extends KeyCommand {
     @Option(
             names = "--check",
             paramLabel = "warn|refuse|everywhere",
-            description = "How to handle invalid values: warn (publish with a warning), refuse (reject over HTTP), or"
-                    + " everywhere (also reject on the client port).")
+            description = "How to handle invalid values of keys without a schema: warn (publish with a warning), refuse"
+                    + " (reject over HTTP), or everywhere (also reject on the client port).")
     private @Nullable String check;
 
     @Option(
@@ -60,7 +60,10 @@ public final class FormatsCommand extends KeyCommand {
             description = "Format: properties, yaml, json, toml, xml, text, or any to skip validation.")
     private @Nullable String format;
 
-    @Option(names = "--schema", paramLabel = "FILE", description = "JSON Schema that the value must match.")
+    @Option(
+            names = "--schema",
+            paramLabel = "FILE",
+            description = "JSON Schema that the value must match, whichever client writes it.")
     private @Nullable Path schema;
 
     @Option(names = "--remove", description = "Remove the format and schema of KEY.")

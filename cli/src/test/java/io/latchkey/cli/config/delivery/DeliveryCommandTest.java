@@ -72,7 +72,7 @@ class DeliveryCommandTest {
     }
 
     @Test
-    void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
+    void an_unconfirmed_change_fails_and_an_unread_key_is_only_a_warning() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
             Application shop = Application.start(cluster.connectString(1), "shop");
             ConfigView view = shop.view();
@@ -90,14 +90,11 @@ class DeliveryCommandTest {
             CliRun.of("put", "orders/pool.max", "10", "--api", api);
             awaitDelivery(api, "1 unconfirmed");
 
-            CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
-            assertThat(put.exitCode()).as(put.err()).isZero();
-            assertThat(put.out()).contains("1 of 1", "version 2", "1 unconfirmed");
-            assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
+            CliRun put = CliRun.of("put", "orders/pool.max", "10", "--wait", "300ms", "--api", api);
+            assertThat(put.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(put.err()).contains("0 of 1", "unconfirmed: pool.max: bean 'pool'");
             assertThat(view.refused()).isEmpty();
 
-            CliRun strict = CliRun.of("put", "orders/pool.max", "30", "--wait", "300ms", "--strict", "--api", api);
-            assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
             awaitDelivery(api, "0 applied, 0 pending, 0 refused, 0 offline, 1 unconfirmed");
             view.accept("pool.max");
             awaitDelivery(api, "1 applied");
@@ -154,7 +151,8 @@ class DeliveryCommandTest {
                     () -> CliRun.of("gray", "list", "orders", "-o", "json", "--api", api)
                             .out()
                             .contains("is too large"));
-            assertThat(gray(api, "promote orders 1")).contains("WARNING: pay (pay@host) has rejected", "is too large");
+            assertThat(gray(api, "promote orders 1 --override -m known"))
+                    .contains("WARNING: pay (pay@host) has rejected", "is too large");
             shop.client().close();
             pay.client().close();
         }

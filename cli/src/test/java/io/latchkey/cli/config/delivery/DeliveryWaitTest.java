@@ -2,33 +2,25 @@ package io.latchkey.cli.config.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedCluster;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The result of {@code put --wait} depends on exactly the command's keys, also on another server than the instance's. */
+/** The result of {@code --wait} depends on exactly the command's keys, also on another server than the instance's. */
 class DeliveryWaitTest {
     @TempDir
     private static Path dir;
@@ -92,31 +84,68 @@ class DeliveryWaitTest {
         assertApplied(put("retry/b", "good", "--strict"));
     }
 
-    /** The scripted report lists an instance that has 1 ms left to reconnect. */
+    private static CliRun run(String command) {
+        return CliRun.of((command + " --api " + cluster.api(2)).split(" "));
+    }
+
     @Test
-    void an_offline_instance_is_awaited_once_for_all_keys() throws Exception {
-        List<String> queries = new CopyOnWriteArrayList<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            String uri = exchange.getRequestURI().toString();
-            queries.add(uri);
-            byte[] response =
-                    """
-                    {"zxid": ZXID, "timeMs": 29999, "applied": 1, "offline": 1,
-                     "clients": [{"state": "applied"}, {"state": "offline", "sinceMs": 0}]}""".replace("ZXID", uri.contains("older") ? "1" : "2").getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, response.length);
-            exchange.getResponseBody().write(response);
-            exchange.close();
-        });
-        server.start();
-        try {
-            String api = "--api=http://127.0.0.1:" + server.getAddress().getPort();
-            assertApplied(CliRun.of("put", api, "shop", file("older", "1"), file("newer", "1"), "--wait=300s"));
-        } finally {
-            server.stop(0);
-        }
-        assertThat(queries).filteredOn(uri -> uri.contains("delivery?zxid=1")).hasSize(1);
+    void a_change_that_no_instance_subscribes_to_fails() {
+        CliRun typo = put("ordres/pool", "good");
+
+        assertThat(typo.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(typo.out()).contains("version 1");
+        assertThat(typo.err()).contains("no instance is subscribed to ordres/pool");
+    }
+
+    @Test
+    void apply_reports_a_rejection_also_when_it_is_repeated() throws Exception {
+        subscribe("git");
+        Path key = Files.createDirectories(dir.resolve("checkout/git")).resolve("pool");
+        String apply = "apply --wait 300s -f " + dir.resolve("checkout");
+
+        Files.writeString(key, "bad");
+        assertRefused(run(apply), "pool");
+        assertRefused(run(apply), "pool");
+        Files.writeString(key, "good");
+        assertApplied(run(apply));
+    }
+
+    @Test
+    void every_command_that_publishes_can_wait() throws Exception {
+        subscribe("all");
+        assertRefused(put("all/a", "bad"), "a");
+        assertApplied(put("all/a", "good"));
+        assertRefused(run("rollback all/a --wait 300s"), "a");
+        assertApplied(run("rollback all --release 3 --wait 300s"));
+        assertApplied(run("rollback all --to-release 2 --wait 300s"));
+        assertRefused(run("rm all/a --wait 300s"), "a");
+
+        run("drafts save all/a good");
+        assertApplied(run("drafts publish all --wait 300s"));
+        assertApplied(run("gray start all/b good --address 127.0.0.1 --wait 300s"));
+        assertApplied(run("gray promote all 1 --wait 300s"));
+        run("put all/c bad --at 1h");
+        assertRefused(run("rollout promote all 1 --wait 300s"), "c");
+        assertApplied(put("all/c", "good"));
+
+        run("put source/d bad");
+        assertRefused(run("copy source all --wait 300s"), "d");
+        assertThat(run("copy source all --draft --wait 1s").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void promoting_a_rejected_gray_value_requires_an_override() throws Exception {
+        subscribe("canary");
+        assertApplied(put("canary/pool", "good"));
+        assertRefused(run("gray start canary/pool bad --address 127.0.0.1 --wait 300s"), "pool");
+
+        CliRun promote = run("gray promote canary 1 --force");
+        assertThat(promote.exitCode()).isEqualTo(ExitCode.CONFLICT);
+        assertThat(promote.err()).contains("the value must be good", "--override");
+        assertThat(run("get canary/pool").out()).isEqualTo("good\n");
+
+        assertThat(run("gray promote canary 1 --override -m known").exitCode()).isZero();
+        assertThat(run("get canary/pool").out()).isEqualTo("bad\n");
     }
 
     @Test
@@ -134,21 +163,6 @@ class DeliveryWaitTest {
 
         assertRefused(put("full/pool", "bad"), "pool");
         assertApplied(put("full/pool", "good", "--strict"));
-        assertThat(put("full/early", "bad").out()).contains("1 unconfirmed");
-    }
-
-    @Test
-    void the_reads_that_find_a_key_unchanged_are_linearizable() throws Exception {
-        Waiting.get(client.publish("reads/key", "1"));
-        List<String> queries = new ArrayList<>();
-        ApiClient api = new ApiClient(List.of(URI.create(cluster.api(2)))).withExchange((http, request, wait) -> {
-            queries.add(request.build().uri().getQuery());
-            return http.send(request.build(), BodyHandlers.ofString());
-        });
-
-        api.get("/namespaces/reads/keys/key");
-        api.get("/namespaces/reads/values?prefix=");
-
-        assertThat(queries).containsOnly("consistency=linearizable", "prefix=&consistency=linearizable");
+        assertThat(run("put full/early bad --wait 100ms").exitCode()).isEqualTo(ExitCode.FAILED);
     }
 }

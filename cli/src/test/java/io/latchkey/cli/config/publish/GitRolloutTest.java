@@ -350,11 +350,7 @@ class GitRolloutTest {
     @Test
     void first_commit_of_an_overlay_follows_the_policy_of_its_base() throws Exception {
         server.runOk("put", "base/max", "1");
-        assertThat(run(ExitCode.OK, "namespace", "base", "--steps", "1", "--hold", "1s", "--require-rollout", "true"))
-                .contains("--rollout-overlays true");
-        assertThat(run(ExitCode.OK, "put", "base-test/max", "1")).contains("--rollout-overlays true");
-        assertThat(run(ExitCode.OK, "namespace", "base", "--rollout-overlays", "true"))
-                .doesNotContain("WARNING");
+        server.runOk("namespace", "base", "--steps", "1", "--hold", "1s", "--require-rollout", "true");
         connect("base-prod", 2, "web");
 
         commit("base-prod", "bad");

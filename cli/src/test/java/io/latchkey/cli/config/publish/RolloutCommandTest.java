@@ -7,6 +7,7 @@ import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.server.settings.Settings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,21 +67,35 @@ class RolloutCommandTest {
     }
 
     @Test
-    void command_without_a_number_selects_the_active_rollout_unless_ambiguous() {
+    void command_without_a_number_never_changes_a_scheduled_change() {
         server.runOk("put", "many/a", "1");
         assertThat(run(ExitCode.OK, "put many/a 2 --at 1h")).containsPattern("at \\S+T\\d\\d:\\d\\d:\\d\\dZ");
+        assertThat(run(ExitCode.USAGE, "rollout abort many")).contains("rollout 1 is a scheduled change", "NUMBER");
         run(ExitCode.OK, "put many/b 2 --at 2h");
-        assertThat(run(ExitCode.USAGE, "rollout abort many")).contains("(2, 1)", "NUMBER");
         assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
 
         run(ExitCode.OK, "rollout start many/c 2 --detach");
         run(ExitCode.OK, "rollout abort many");
         assertThat(server.rolloutState("many", 3)).isEqualTo("aborted");
         run(ExitCode.OK, "rollout abort many 2");
-        assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
-        run(ExitCode.OK, "rollout abort many");
-        assertThat(server.rolloutState("many", 1)).isEqualTo("aborted");
+        for (String action : List.of("promote", "abort", "pause", "resume", "repeat")) {
+            run(ExitCode.USAGE, "rollout " + action + " many");
+        }
+        assertThat(server.rolloutState("many", 1)).isEqualTo("scheduled");
         assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status many")).contains("many rollout 3 aborted");
+    }
+
+    @Test
+    void wait_applies_under_a_plan() {
+        server.runOk("put", "planned/max", "1");
+        run(ExitCode.OK, "namespace planned --steps all --hold 1s --allow-unverified");
+        assertThat(run(ExitCode.FAILED, "put planned/max 2 --wait 300s"))
+                .contains("completed", "no instance is subscribed");
+        run(ExitCode.USAGE, "put planned/max 3 --wait 1s --detach");
+
+        run(ExitCode.OK, "drafts save planned/max 3 --steps all --hold 1h");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "drafts publish planned --wait 1ms"))
+                .contains("--wait has elapsed");
     }
 
     @Test
