@@ -45,7 +45,7 @@ export async function valuesOf(ns, names) {
   const found = new Map();
   for (let rest = [...names].sort(); rest.length;) {
     const asked = rest.slice(0, NAMED_KEYS_MAX);
-    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values?consistency=linearizable`, { ...json({ keys: asked }), silentMs: READ_TIMEOUT_MS })
+    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values`, { ...json({ keys: asked }), silentMs: READ_TIMEOUT_MS })
       .catch(orIfAbsent({ entries: [] }));
     for (const entry of entries) found.set(entry.key, entry);
     rest = rest.filter(name => name > next);

@@ -66,8 +66,9 @@ export async function undoRelease(ns, number, request) {
 /** @param {string} ns @param {{at: string, versions: Record<string, number>}} request `versions`: the expected current version of each key to restore */
 export const restore = (ns, request) => call('POST', `${namespacePath(ns)}/restore`, json(request));
 
-export const delivery = (ns, { zxid, known, waitMs }, signal) =>
-  read(`${namespacePath(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
+/** @param {string} ns @param {{zxid?: string, key?: string, known?: string, waitMs?: number}} filter @param {AbortSignal} [signal] */
+export const delivery = (ns, { zxid, key, known, waitMs }, signal) =>
+  read(`${namespacePath(ns)}/delivery${query({ zxid, key, known, waitMs })}`, { signal });
 
 /** Lists the subscribers of a namespace. */
 export const clientsOf = ns => read(`${namespacePath(ns)}/clients`);

@@ -19,6 +19,9 @@ export const orIfAbsent = fallback => e => { if (e.status === 404) return fallba
 /** Whether a write failed because of a concurrent update. @param {any} e */
 export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:latchkey:problem:changed-since';
 
+/** Whether a promotion needs an override, because an instance has rejected the values. @param {any} e */
+export const isRefusedByCanary = e => e.body?.type === 'urn:latchkey:problem:canary-refused';
+
 /** The request received no complete response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}
 
@@ -115,11 +118,8 @@ export async function call(method, path, options = {}) {
   return send(method, path, options);
 }
 
-/**
- * Reads linearizably. The event stream or the previous request may have reached another server, and nothing would correct a stale response.
- * @param {string} path @param {Options} options
- */
-export const read = (path, options = {}) => call('GET', `${path}${path.includes('?') ? '&' : '?'}consistency=linearizable`, options);
+/** @param {string} path @param {Options} options */
+export const read = (path, options = {}) => call('GET', path, options);
 
 const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
 

@@ -11,11 +11,13 @@ import { GrayReleasePanel } from './gray-release.js';
 import { RolloutPanel } from './rollout.js';
 
 const GRAY_POLL_S = 1;
+/** The tone and the message for the server's verdict. Any other verdict is a warning. */
+const OUTCOMES = { applied: ['ok', 'applied'], pending: ['plain', 'pending'], 'no-instances': ['warn', 'nobody'] };
 
 function Release({ change: { ns, steps }, result }) {
   const report = useDelivery(ns, result.zxid);
   const all = report ? totalCount(report) : 0;
-  const [tone, state] = report?.refused ? ['bad', 'rejected'] : !report || report.pending ? ['plain', 'pending'] : report.applied === all ? ['ok', 'applied'] : ['warn', 'partly'];
+  const [tone, state] = report?.refused ? ['bad', 'rejected'] : OUTCOMES[report ? report.verdict : 'pending'] ?? ['warn', 'partly'];
   const only = steps.length === 1 && steps[0].after ? { name: steps[0].key, value: steps[0].after } : {};
   return html`<p class="banner ${tone} outcome" role="status">${t(`change.outcome.${state}`, { ns, n: formatNumber(report?.refused ?? 0), all: formatNumber(all) })}
       ${(state === 'rejected' || report?.offline > 0) && result.number && html`<button type="button" name="undo" onClick=${() => confirmChange(rollbackOf(ns, result.number))}>${t('releases.undo')}</button>`}</p>

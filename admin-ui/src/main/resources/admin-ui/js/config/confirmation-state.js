@@ -63,6 +63,7 @@ export function useConfirmation(change, onResult) {
   const [left, setLeft] = useState(/** @type {string[]} */ ([]));
   const [form, setForm] = useState(change.form ?? {});
   const [override, setOverride] = useState(false);
+  const [canaryRefused, setCanaryRefused] = useState(false);
   const [attempts] = useState({});
   /** @param {Form} part */
   const update = part => {
@@ -138,6 +139,7 @@ export function useConfirmation(change, onResult) {
       return null;
     }
     const result = await write(asDraft).catch(e => {
+      if (api.isRefusedByCanary(e)) setCanaryRefused(true);
       if (!api.isVersionConflict(e) || (stored && !stored.conditional)) throw e;
       return rebase(e);
     });
@@ -171,6 +173,7 @@ export function useConfirmation(change, onResult) {
     update,
     override,
     setOverride,
+    canaryRefused,
     policy,
     route,
     recipients,

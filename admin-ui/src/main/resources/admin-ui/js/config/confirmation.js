@@ -124,20 +124,19 @@ function Warnings({ change, state }) {
 }
 
 /** What the namespace requires, and how to bypass it. @param {Props} props */
-function Requirements({ change: { ns, restore }, state: { policy, decision, override, setOverride } }) {
+function Requirements({ change: { ns }, state: { policy, decision, override, setOverride, canaryRefused } }) {
   // A remote cluster checks permissions on write.
   const administers = usePermission('administer', `config:${ns}`).allowed || ns.includes('/');
   if (!policy) return null;
   const bypass = html`<label class="choice">
     <input type="checkbox" name="override" checked=${override} onChange=${() => setOverride(!override)} />
-    ${t(policy.review ? 'publish.override' : 'publish.override.rollout')}</label>`;
+    ${t(canaryRefused ? 'publish.override.canary' : policy.review ? 'publish.override' : 'publish.override.rollout')}</label>`;
   return html`
-    ${!restore && policy.uncovered && html`<p class="banner warn" id="uncovered">${t('publish.uncovered')}</p>`}
     ${
-      decision.offersOverride &&
+      (decision.offersOverride || canaryRefused) &&
       html`<p class="banner plain" id="policy">
       ${policy.review && t('publish.review')} ${decision.rolloutRequired && t('publish.rollout')}
-      ${administers ? bypass : decision.blocked && t('publish.override.denied')}</p>`
+      ${administers ? bypass : (decision.blocked || canaryRefused) && t('publish.override.denied')}</p>`
     }`;
 }
 

@@ -29,10 +29,11 @@ const seen = () => (document.hidden
 /**
  * Long-polls the delivery report of a change. Returns null while loading.
  * @param {string|undefined} zxid the change; defaults to the latest one in the namespace
+ * @param {string} [key] limits the report to this key
  */
-export function useDelivery(ns, zxid) {
+export function useDelivery(ns, zxid, key) {
   const [state, setState] = useState(/** @type {{of: string, answer: any, error?: Error}} */ ({ of: '', answer: null }));
-  const of = `${ns} ${zxid}`;
+  const of = `${ns} ${zxid} ${key}`;
   useEffect(() => {
     const stop = new AbortController();
     const follow = async () => {
@@ -40,7 +41,7 @@ export function useDelivery(ns, zxid) {
       while (!stop.signal.aborted) {
         await seen();
         try {
-          const answer = await api.delivery(ns, { zxid, known, waitMs: known ? WAIT_MS : undefined }, stop.signal);
+          const answer = await api.delivery(ns, { zxid, key, known, waitMs: known ? WAIT_MS : undefined }, stop.signal);
           setState({ of, answer }); // the same revision can be another report on another server
           known = answer.revision;
           await pause(BETWEEN_POLLS_MS);

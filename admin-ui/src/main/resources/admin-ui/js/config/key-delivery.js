@@ -3,13 +3,13 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Skeleton } from '../components/skeleton.js';
 import { t } from '../i18n.js';
-import { hasPublished, heldVersion, reportOfKey } from '../logic/delivery.js';
+import { hasPublished, heldVersion } from '../logic/delivery.js';
 import { route, setQuery } from '../state.js';
 import { ConnectInstance } from './connect-instance.js';
 import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 
 export function KeyDelivery({ ns, name, newest }) {
-  const report = reportOfKey(useDelivery(ns, newest.zxid), name);
+  const report = useDelivery(ns, newest.zxid, name);
   const [revisions, setRevisions] = useState(/** @type {any[]} */ ([]));
   useEffect(() => { api.history(ns, name).then(answer => setRevisions(answer.revisions), () => setRevisions([])); }, [newest.version]);
   if (!newest.version) return html`<p class="empty">${t('key.absent')}</p>`;

@@ -3,7 +3,7 @@ import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
-import { reportOfKey, totalCount } from '../logic/delivery.js';
+import { totalCount } from '../logic/delivery.js';
 import { link, setQuery } from '../state.js';
 import { DeliveryProgress } from './delivery.js';
 import { VersionList } from './version-list.js';
@@ -13,8 +13,7 @@ const SHOWN = 3;
 
 export function KeySummary({ ns, name, newest }) {
   const { answer: past } = usePolled(() => api.history(ns, name), 60, [ns, name, newest.version]);
-  const { answer: release } = usePolled(() => api.delivery(ns, { zxid: newest.zxid, known: undefined, waitMs: undefined }), POLL_S, [ns, newest.zxid]);
-  const delivery = reportOfKey(release, name);
+  const { answer: delivery } = usePolled(() => api.delivery(ns, { zxid: newest.zxid, key: name }), POLL_S, [ns, name, newest.zxid]);
   return html`<section id="latest" class="part" aria-label=${t('tab.history')}>
     ${delivery && totalCount(delivery) > 0 && html`<${DeliveryProgress} ns=${ns} name=${name} value=${newest} counts=${delivery} latency=${delivery.latencyMicros} />`}
     ${delivery && !totalCount(delivery) && html`<p class="quiet">${t('delivery.nobody')} <a href=${`${link('config', ns, name)}?tab=delivery`}>${t('start.instance')}</a></p>`}

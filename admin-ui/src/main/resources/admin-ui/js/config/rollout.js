@@ -116,6 +116,7 @@ const promotionOf = (ns, rollout) => ({
 
 function describeResume({ step, steps, coverage }) {
   if (!step) return t('rollout.accept.first');
+  if (steps[step - 1] === 'gate') return t('rollout.accept.gate');
   const names = applicationNames(coverage?.filter(one => one.blocking) ?? []);
   return [t(step === steps.length ? 'rollout.accept.last' : 'rollout.accept.text'), t('rollout.accept.required'), names && t('rollout.accept.excuses', { names })].filter(Boolean).join(' ');
 }

@@ -18,7 +18,6 @@ const LIMITS = ['releases', 'releaseDays', 'revisions', 'revisionDays', 'nodes',
 function Fields({ settings, plan, onPlan }) {
   const [review, setReview] = useState(Boolean(settings.review));
   const [required, setRequired] = useState(Boolean(settings.rolloutRequired));
-  const [covered, setCovered] = useState(Boolean(settings.rolloutOverlays));
   return html`
     <label class="field"><span>${t('settings.description')}</span><input name="description" maxlength="2000" defaultValue=${settings.description} /></label>
     <fieldset><legend>${t('settings.color')}</legend><div class="row">${COLORS.map(color => html`<label class="choice">
@@ -31,8 +30,7 @@ function Fields({ settings, plan, onPlan }) {
     <label class="choice"><input type="checkbox" name="planned" checked=${plan.stepped} onChange=${e => onPlan({ ...plan, stepped: e.target.checked })} />${t('settings.plan')}</label>
     ${plan.stepped && html`<${StepFields} form=${plan} onChange=${onPlan} />`}
     <label class="choice"><input type="checkbox" name="required" checked=${required} onChange=${e => setRequired(e.target.checked)} />${t('settings.required')}</label>
-    <label class="choice nested"><input type="checkbox" name="rolloutOverlays" disabled=${!required} checked=${covered} onChange=${e => setCovered(e.target.checked)} />${t('settings.required.overlays')}</label>
-    ${required && !covered && html`<p class="banner warn" id="uncovered" role="status">${t('settings.required.uncovered')}</p>`}
+    <label class="choice nested"><input type="checkbox" name="rolloutOverlays" disabled=${!required} defaultChecked=${settings.rolloutOverlays ?? true} />${t('settings.required.overlays')}</label>
     ${!required && settings.rolloutRequiredBecauseOf && html`<p class="quiet">${t('settings.required.inherited', { ns: settings.rolloutRequiredBecauseOf })}</p>`}
     <label class="choice"><input type="checkbox" name="auditReads" defaultChecked=${settings.auditReads} />${t('settings.auditReads')}</label>
     <details><summary>${t('settings.limits')}</summary><div class="question">${LIMITS.map(name => html`<label class="field"><span>${t(`settings.${name}`)}</span>
@@ -51,7 +49,7 @@ export function SettingsDialog({ ns, onClose }) {
       version: settings.version,
       description: fields.description.value.trim(), color: fields.color.value, review: fields.review.checked, reviewOverlays: fields.overlays.checked,
       auditReads: fields.auditReads.checked, rolloutRequired: fields.required.checked, ...(edited && { rolloutPlan: planOf(edited) ?? null }),
-      ...(fields.rolloutOverlays.checked !== Boolean(settings.rolloutOverlays) && { rolloutOverlays: fields.rolloutOverlays.checked }),
+      rolloutOverlays: fields.rolloutOverlays.checked,
       ...Object.fromEntries(LIMITS.map(name => [name, Number(fields[name].value)])),
     });
     await loadNamespaces();

@@ -8,8 +8,8 @@ import { formOf, planOf } from './rollout.js';
 /** @import { Plan, PlanForm } from './rollout.js' */
 
 /**
- * What a namespace requires. `required` refers to rollouts, and `uncovered` marks an overlay that escapes them.
- * @typedef {{review: boolean, required: boolean, plan?: Plan, uncovered: boolean}} Policy
+ * What a namespace requires. `required` refers to rollouts.
+ * @typedef {{review: boolean, required: boolean, plan?: Plan}} Policy
  */
 /**
  * What the user has entered in the dialog. `saved` is the draft that the edit is based on.
@@ -46,7 +46,6 @@ export function policyOf(settings) {
     review: Boolean(settings.review || settings.reviewedBecauseOf),
     required: inherited || Boolean(settings.rolloutRequired),
     plan: (inherited ? settings.inheritedRolloutPlan : settings.rolloutPlan) ?? undefined,
-    uncovered: Boolean(settings.rolloutWarning) && !settings.rolloutRequired && !settings.rolloutPlan,
   };
 }
 

@@ -33,23 +33,6 @@ export function countByState(report) {
 export const totalCount = report => countByState(report).reduce((sum, [, n]) => sum + n, 0);
 
 /**
- * Narrows the report of a release to one of its keys. An instance that objects only to other keys may or may not use this one.
- * @param {Record<string, any>|null|undefined} report @param {string} key
- */
-export function reportOfKey(report, key) {
-  if (!report) return null;
-  const narrowed = { ...report };
-  narrowed.clients = /** @type {any[]} */ (report.clients).map(client => {
-    const objects = ['refused', 'overridden', 'restart'].includes(client.state);
-    if (!objects || client.refused.some((/** @type {{key: string}} */ one) => one.key === key)) return client;
-    narrowed[client.state]--;
-    narrowed.unconfirmed = (narrowed.unconfirmed ?? 0) + 1;
-    return { ...client, state: 'unconfirmed' };
-  });
-  return narrowed;
-}
-
-/**
  * Groups the instances on a gray value by their effective release, largest group first.
  * @param {Client[]} clients
  * @return {{release: number, n: number}[]}

@@ -158,6 +158,28 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    void promoting_a_rejected_gray_value_requires_an_override() throws Exception {
+        subscribe("forced");
+        ann.send(
+                "POST",
+                "namespaces/forced/gray",
+                "{'changes': [{'key': '%s', 'value': '%d'}], 'addresses': ['127.0.0.1']}".formatted(KEY, POOL_MAX + 1));
+        open("config/forced/" + KEY);
+        browser.see(".gray .state.refused");
+
+        browser.click(".gray button.primary");
+        browser.click("#publish-now");
+        browser.see("dialog [role=alert]", "rejected these values");
+        assertThat(ann.text("forced", KEY)).isEqualTo("10");
+
+        browser.click("dialog input[name=override]");
+        browser.fill("dialog input[name=comment]", "the limit was raised");
+        browser.click("#publish-now");
+        browser.see("#arriving .outcome.bad");
+        assertThat(ann.text("forced", KEY)).isEqualTo(String.valueOf(POOL_MAX + 1));
+    }
+
+    @Test
     @Tag("long")
     void a_release_after_which_an_instance_crashed_is_rolled_back_from_home() throws Exception {
         ann.publish("fatal", KEY, "10");
@@ -309,10 +331,8 @@ class PendingWorkIT extends FleetTestBase {
         browser.click("dialog input[name=planned]");
         browser.fill("dialog input[name=steps]", "1, gate, 50%");
         browser.click("dialog input[name=required]");
-        browser.see("#uncovered", "without a rollout");
         checkAccessibility("settings-plan");
-        browser.click("dialog input[name=rolloutOverlays]");
-        browser.awaitAbsent("#uncovered", "");
+        browser.see("dialog input[name=rolloutOverlays]:checked");
         browser.click("dialog button[type=submit]");
         browser.see(".toast", "were saved");
 

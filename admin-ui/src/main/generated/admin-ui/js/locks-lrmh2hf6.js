@@ -1,4 +1,4 @@
-import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.js";import{ao as D,P as p,ct as $e,t as o,b3 as j,cu as b,cv as U,cw as de,bf as W,A as C,bK as R,r as g,S as x,D as w,b as v,cx as ue,cy as O,bh as me,bi as ke,f as pe,aM as B,cz as he,aj as fe,cA as be,K as ge,E as K,X as m,cB as we,cC as f,bN as ve,cD as Me,cE as ye,cF as M,cG as N,cH as Se,l as qe,bo as Le,br as He,bs as Ee,bq as Te,cI as De,m as Ce,cJ as Re,bC as z,cK as xe,cL as Oe}from"./app.js";const Ne=10;function G(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ie(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,Ie=.4;function _e(e,s,a){const n=e.flatMap(i=>[i.startMs??i.requestedMs,i.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function V(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(c=>100*Math.min(1,Math.max(0,(c-e.from)/(e.to-e.from)))),i=Math.max(Ie,l-n);return{x:`${Math.min(n,100-i)}%`,width:`${i}%`}}function Pe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),i=e.filter(c=>!l.includes(s(c)));return[...l.map(c=>({label:c,holds:e.filter(r=>s(r)===c)})),...i.length?[{label:null,holds:i}]:[]]}const Fe=10,je=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Y(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:i=0,height:c=24}){const r=V(e,s,a);return r&&t`<rect class=${`hold-${n}`} ...${r} y=${i} height=${c} rx=${i?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const Ue=e=>[e.name,A(e),e.startMs!==null&&b(e.startMs),e.durationMs!==null&&U(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=c=>t`<svg width="100%" height="24">
+import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.js";import{ao as D,P as p,cu as $e,t as o,b4 as j,cv as b,cw as U,cx as de,bg as W,A as C,bL as R,r as g,S as x,D as w,b as v,cy as ue,cz as O,bi as me,bj as ke,f as pe,aM as B,cA as he,aj as fe,cB as be,K as ge,E as z,X as m,cC as we,cD as f,bO as ve,cE as Me,cF as ye,cG as M,cH as N,cI as Se,l as Le,bp as qe,bs as He,bt as Ee,br as Te,cJ as De,m as Ce,cK as Re,bD as K,cL as xe,cM as Oe}from"./app.js";const Ne=10;function G(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ie(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,Ie=.4;function _e(e,s,a){const n=e.flatMap(i=>[i.startMs??i.requestedMs,i.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function V(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(c=>100*Math.min(1,Math.max(0,(c-e.from)/(e.to-e.from)))),i=Math.max(Ie,l-n);return{x:`${Math.min(n,100-i)}%`,width:`${i}%`}}function Pe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),i=e.filter(c=>!l.includes(s(c)));return[...l.map(c=>({label:c,holds:e.filter(r=>s(r)===c)})),...i.length?[{label:null,holds:i}]:[]]}const Fe=10,je=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Y(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:i=0,height:c=24}){const r=V(e,s,a);return r&&t`<rect class=${`hold-${n}`} ...${r} y=${i} height=${c} rx=${i?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const Ue=e=>[e.name,A(e),e.startMs!==null&&b(e.startMs),e.durationMs!==null&&U(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=c=>t`<svg width="100%" height="24">
     ${e.gaps.map(r=>t`<${S} span=${s} from=${r.fromMs} to=${r.toMs} kind="gap" title=${o(`holds.gap.${r.reason}`)} />`)}
     ${a&&t`<${S} span=${s} ...${a} kind="selected" />`}
     ${c.filter(r=>r.waitMs).map(r=>t`<${S} span=${s} from=${r.requestedMs} to=${r.startMs} kind="waiting" y=${11} height=${2} />`)}
@@ -10,32 +10,32 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <div class="hold-legend">${["held","lost","waiting","uncertain","gap","selected"].filter(c=>i.has(c)).map(c=>t`<span class=${`hold-${c}`}>${o(`holds.legend.${c}`)}</span>`)}</div>
   </div>`}const I=({lock:e})=>e.kind==="ELECTION"?t` <span class="badge flat">${o("locks.election")}</span>`:e.kind==="OTHER"?t` <span class="badge flat">${o("locks.other")}</span>`:null,y=({names:e,last:s})=>t`<thead><tr>
   ${e.map(a=>t`<th scope="col">${o(`locks.${a}`)}</th>`)}
-  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function J({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${C} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:j(s.knownSinceMs)})}</span>`:"–"}function Q({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const q=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,_=6e4,L={minute:0,hour:60*_,day:1440*_},P=3,X=e=>e===null?"–":U(e);function Be({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
+  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function J({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${C} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:j(s.knownSinceMs)})}</span>`:"–"}function Q({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const L=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,_=6e4,q={minute:0,hour:60*_,day:1440*_},P=3,X=e=>e===null?"–":U(e);function Be({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
     ${s&&t`<td class="long"><a class="mono" href=${v("locks",e.path)}>${e.name}</a><${I} lock=${e} /></td>`}
     <th scope="row" class="long" title=${`${o("locks.session")} ${e.session}`}><bdi>${A(e)}</bdi>${e.mode==="READER"&&t` <span class="badge flat">${o("locks.mode.READER")}</span>`}</th>
     <td>${e.startMs===null?o("holds.after",{time:b(e.requestedMs)}):b(e.startMs)}</td>
     <td data-label=${o("locks.duration")}>${X(e.durationMs)}</td>
     <td data-label=${o("locks.wait")}>${X(e.waitMs)}</td>
-    <${q} token=${e.token} />
+    <${L} token=${e.token} />
     <td><span class=${`badge ${a}`}>${o(`holds.outcome.${e.outcome}`)}</span></td>
   </tr>`}const Z=({holds:e,named:s,label:a})=>t`<div class="scroll" role="group" tabindex="0" aria-label=${a}><table class="stacked">
   <${y} names=${[...s?["name"]:[],"holder","granted.long","duration","wait","token","outcome"]} />
   <tbody>${e.map(n=>t`<${Be} key=${n.token+n.path} hold=${n} named=${s} />`)}</tbody>
-</table></div>`;function Ke({history:{gaps:e,servers:s}}){const a=n=>t`<p>${o(n.fromMs?"holds.missing":"holds.missing.before",{from:b(n.fromMs),to:b(n.toMs),reason:o(`holds.gap.${n.reason}`)})}</p>`;return e.length>0&&t`<div class="banner warn" id="history-gaps"><div>
+</table></div>`;function ze({history:{gaps:e,servers:s}}){const a=n=>t`<p>${o(n.fromMs?"holds.missing":"holds.missing.before",{from:b(n.fromMs),to:b(n.toMs),reason:o(`holds.gap.${n.reason}`)})}</p>`;return e.length>0&&t`<div class="banner warn" id="history-gaps"><div>
     ${e.length>P&&t`<details><summary>${o("holds.missing.earlier")}</summary>${e.slice(0,-P).map(a)}</details>`}
     ${e.slice(-P).map(a)}
     <p>${o("holds.server",{id:s.join(", ")})}</p>
-  </div></div>`}function ze({atMs:e,around:s,lost:a}){const n=i=>w({...i,before:""},!0),l=({target:i})=>i.validity.valid&&n({at:i.value&&new Date(i.value).toISOString()});return t`<div class="row">
+  </div></div>`}function Ke({atMs:e,around:s,lost:a}){const n=i=>w({...i,before:""},!0),l=({target:i})=>i.validity.valid&&n({at:i.value&&new Date(i.value).toISOString()});return t`<div class="row">
     <label class="choice">${o("holds.at")}<input type="datetime-local" name="at" min="2000-01-01T00:00" max="9999-12-31T23:59" title=${me()}
       defaultValue=${e?ke(e):""} onInput=${l} /></label>
     <select aria-label=${o("holds.period")} disabled=${!e} value=${s} onChange=${i=>n({around:i.target.value})}>
-      ${Object.keys(L).map(i=>t`<option value=${i}>${o(`holds.around.${i}`)}</option>`)}
+      ${Object.keys(q).map(i=>t`<option value=${i}>${o(`holds.around.${i}`)}</option>`)}
     </select>
     <label class="choice"><input type="checkbox" name="lost" checked=${a} onChange=${i=>n({lost:i.target.checked?"true":""})} />${o("holds.lost")}</label>
-  </div>`}async function Ge(e){const s=await O(e);if(s.holds.length||!e.fromMs||e.before)return s;const{holds:a,gaps:n}=await O({...e,fromMs:null,limit:1});return a.length?{...s,holds:a,gaps:n.filter(l=>l.toMs>=a[0].endMs),preceding:!0}:s}function ee({path:e}){const{query:s}=g.value,a=Date.parse(s.get("at")??""),n=Object.keys(L).find(d=>d===s.get("around"))??"minute",l=a?{from:a,to:a+_-1}:null,i={path:e,lost:s.has("lost"),before:s.get("before"),fromMs:l&&l.from-L[n],toMs:l&&l.to+L[n]},{answer:c,error:r}=p(()=>Ge(i),e&&!l?5:30,[i]);return t`<section class="panel" id="lock-history">
-    <div class="heading"><h2>${o(e?"holds.title":"holds.all")}</h2><${ze} atMs=${a} around=${n} lost=${i.lost} /></div>
+  </div>`}async function Ge(e){const s=await O(e);if(s.holds.length||!e.fromMs||e.before)return s;const{holds:a,gaps:n}=await O({...e,fromMs:null,limit:1});return a.length?{...s,holds:a,gaps:n.filter(l=>l.toMs>=a[0].endMs),preceding:!0}:s}function ee({path:e}){const{query:s}=g.value,a=Date.parse(s.get("at")??""),n=Object.keys(q).find(d=>d===s.get("around"))??"minute",l=a?{from:a,to:a+_-1}:null,i={path:e,lost:s.has("lost"),before:s.get("before"),fromMs:l&&l.from-q[n],toMs:l&&l.to+q[n]},{answer:c,error:r}=p(()=>Ge(i),e&&!l?5:30,[i]);return t`<section class="panel" id="lock-history">
+    <div class="heading"><h2>${o(e?"holds.title":"holds.all")}</h2><${Ke} atMs=${a} around=${n} lost=${i.lost} /></div>
     ${r&&t`<div class="banner bad" role="alert">${r.message}</div>`}
-    ${c?t`<${Ke} history=${c} />`:!r&&t`<${x} />`}
+    ${c?t`<${ze} history=${c} />`:!r&&t`<${x} />`}
     ${c?.holds.length===0&&t`<p class="empty">${o("holds.none")}</p>`}
     ${c?.preceding&&t`<p class="banner plain" role="status">${o("holds.preceding")}</p>`}
     ${c?.holds.length>0&&t`
@@ -54,7 +54,7 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <${ee} path="" />
   </div>`}function se(){const e=pe.value?.name;return t`<label class="field"><span>${o("sign.author")}</span>
     ${e?t`<output name="author">${e}</output>`:t`<input name="author" required pattern=".*\\S.*" maxlength="100" autocomplete="name" value=${B.value}
-        onInput=${s=>he(s.target.value)} />`}</label>`}function te({lock:e,entry:s,held:a,onClose:n,onDone:l}){const[i,c]=T(""),r=a?"take":"dequeue",d={name:e.name,owner:s.owner||s.session},{submit:$,busy:h,error:u}=fe(async()=>{await be({path:e.path,entry:s.entry,token:s.token,reason:i,waiterOnly:!a},B.value),ge(o(`locks.${r}.done`,d))},l);return t`<${K} small title=${o(`locks.${r}.title`,d)} onClose=${n}>
+        onInput=${s=>he(s.target.value)} />`}</label>`}function te({lock:e,entry:s,held:a,onClose:n,onDone:l}){const[i,c]=T(""),r=a?"take":"dequeue",d={name:e.name,owner:s.owner||s.session},{submit:$,busy:h,error:u}=fe(async()=>{await be({path:e.path,entry:s.entry,token:s.token,reason:i,waiterOnly:!a},B.value),ge(o(`locks.${r}.done`,d))},l);return t`<${z} small title=${o(`locks.${r}.title`,d)} onClose=${n}>
     <form onSubmit=${$}>
       <p>${o(`locks.${r}.text`,d)}</p>
       ${u&&t`<div class="banner bad" role="alert">${u.message}</div>`}
@@ -66,12 +66,12 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
         <button class="danger" type="submit" disabled=${h}>${o(`locks.${r}`)}</button>
       </div>
     </form>
-  </${K}>`}function Je({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Qe=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Je({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Xe=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Ze({place:e,entry:s,session:a,held:n,answer:l,at:i,onTake:c}){return t`<tr>
+  </${z}>`}function Je({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Qe=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Je({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Xe=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Ze({place:e,entry:s,session:a,held:n,answer:l,at:i,onTake:c}){return t`<tr>
     <td>${e}</td>
     <td>${o(`locks.mode.${s.mode==="DELAY"&&s.minHoldUntilMs?"MIN_HOLD":s.mode}`)}<${Q} entry=${s} answer=${l} at=${i} /></td>
     <th scope="row">${s.owner||"–"}</th>
     <td class="mono" data-label=${o("locks.session")}>${a?t`<a href=${`${v("sessions")}?filter=${a.id}`}>${a.id}</a><${Me} session=${a} />`:s.session}</td>
-    <${q} token=${s.token} />
+    <${L} token=${s.token} />
     <td data-label=${o("locks.since.long")}><${C} ms=${s.sinceMs} now=${l.nowMs} at=${i} /></td>
     <td data-label=${o("locks.granted.long")}>${n?t`<${J} entry=${s} answer=${l} at=${i} />`:"–"}</td>
     <td class="row-actions">${c&&t`<button type="button" class=${n?"plain danger":"plain"} onClick=${c}
@@ -115,7 +115,7 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <td data-label=${o("locks.holder")}>${l?l.owner||t`<span class="mono">${l.session}</span>`:"–"}${e.held>1&&t` <span class="quiet">+${m(e.held-1)}</span>`}</td>
     <td>${l&&t`<${J} entry=${l} answer=${s} at=${a} /><${Q} entry=${l} answer=${s} at=${a} />`}</td>
     <td data-label=${o("locks.waiting")}><${$s} lock=${e} /></td>
-    <${q} token=${l?.token} />
+    <${L} token=${l?.token} />
     <td class="row-actions">${l&&n&&t`<button type="button" class="plain danger" aria-label=${`${o("locks.release")} ${e.name}`}
       onClick=${()=>n({lock:e,entry:l,held:!0})}>${o("locks.release")}</button>`}</td>
   </tr>`}function us({filter:e}){const{answer:s}=p(De,5),a=s?.forcedReleases.filter(n=>Ce(e,n.name,n.owner,n.session,n.token)||n.token===N(e))??[];return a.length?t`<section class="panel scroll" id="interventions" tabindex="0" aria-label=${o("locks.taken")}><h2>${o("locks.taken")}</h2><table>
@@ -124,7 +124,7 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
       <td>${b(n.timeMs)}</td>
       <td>${o(n.held?"locks.take":"locks.dequeue")}</td>
       <td class="mono long">${n.name}</td>
-      <td>${n.owner||n.session}</td><${q} token=${n.token} />
+      <td>${n.owner||n.session}</td><${L} token=${n.token} />
       <td>${n.author||"–"} <span class="quiet">${n.from}</span></td>
       <td>${n.reason}</td>
     </tr>`)}</tbody>
@@ -140,8 +140,8 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
   </section>`}function ps({answer:e,at:s}){const a=is(e.nowMs-s),n=!e.locks.length;return a?a.length?t`${n&&t`<p class="quiet">${o("locks.none")}</p>`}
     <section class="panel" id="latest-holds"><h2>${o("holds.latest")}</h2>
       <${Z} holds=${a} named label=${o("holds.latest")} />
-      <details><summary>${o("locks.example")}</summary><${z} /></details>
-    </section>`:n&&t`<section class="panel"><div class="empty"><p>${o("locks.none")}</p><${z} /></div></section>`:t`<${x} />`}function hs(){const{answer:e}=p(Le,10);if(!e?.waiting.some(a=>a>0))return null;const s=e.waiting.length;return t`<${He} title=${o("figure.waiting")} times=${Ee(e,s)} values=${e.waiting} span=${Te(e,s,rs)} />`}function fs(){R(o("locks.title"));const e=g.value.query.get("order")??"waiting",s=g.value.query.get("filter")??"",a=s.trim()!=="",[n,l]=T(null),i=D("administer","lock:").some,{answer:c,at:r,error:d,refresh:$}=p(()=>a?Se(N(s),e,ce.locks,ce.places):qe(e,H,le),a?5:2,[e,a,N(s)]),h=G();return t`<div class="page">
+      <details><summary>${o("locks.example")}</summary><${K} /></details>
+    </section>`:n&&t`<section class="panel"><div class="empty"><p>${o("locks.none")}</p><${K} /></div></section>`:t`<${x} />`}function hs(){const{answer:e}=p(qe,10);if(!e?.waiting.some(a=>a>0))return null;const s=e.waiting.length;return t`<${He} title=${o("figure.waiting")} times=${Ee(e,s)} values=${e.waiting} span=${Te(e,s,rs)} />`}function fs(){R(o("locks.title"));const e=g.value.query.get("order")??"waiting",s=g.value.query.get("filter")??"",a=s.trim()!=="",[n,l]=T(null),i=D("administer","lock:").some,{answer:c,at:r,error:d,refresh:$}=p(()=>a?Se(N(s),e,ce.locks,ce.places):Le(e,H,le),a?5:2,[e,a,N(s)]),h=G();return t`<div class="page">
     <div class="heading"><h1>${o("locks.title")}${c&&t` <span class="quiet">${m(c.total)}</span>`}</h1>
       <div class="row">
         <input type="search" size="32" placeholder=${o("locks.filter")} aria-label=${o("locks.filter")} value=${s}

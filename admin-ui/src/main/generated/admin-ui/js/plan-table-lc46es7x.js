@@ -1,0 +1,24 @@
+import{html as l,useState as h,useRef as N,useEffect as P}from"../vendor/ui.js";import{z as v,a0 as T,t as c,X as f,bb as V,x as w,R as x,b7 as A,bc as S,V as q,N as E,F as B,B as R}from"./app.js";import{G as j}from"./config-ibjzdriw.js";const D=400,C=/\.(?:ya?ml|properties|json)$/i;function I(r){const n=r.filter(e=>e.kind!=="same"),a=e=>n.flatMap(s=>!!s.after===e?s.key:[]).join(`
+`);return n.length>1?{written:a(!0),deleted:a(!1)}:{}}function K({ns:r,name:n,before:a,after:e,written:s,deleted:o},$){const[u,i]=[s,o].map(p=>p?p.split(`
+`):[]);return V(r,{key:n,before:a,after:e,...s||o?{writtenKeys:u,deletedKeys:i}:{}},$)}function F({ns:r,name:n,before:a,after:e,written:s,deleted:o},$){const[u,i]=h(null),d=N(0);return P(()=>{if(!$)return;const p=new AbortController,b=setTimeout(async()=>{const k=await K({ns:r,name:n,before:a,after:e,written:s,deleted:o},p.signal).catch(g=>({failure:g.message}));p.signal.aborted||i(k)},d.current);return d.current=D,()=>{clearTimeout(b),p.abort()}},[r,n,a,e,s,o,$]),u}function G({change:{name:r,condition:n,before:a,after:e,overriddenBy:s}}){const[o,$]=e===void 0?["bad",c("properties.removed")]:a===void 0?["ok",c("properties.added")]:["",c("import.changed")],u=[a,e].filter(i=>i!==void 0).map(i=>w(i&&i===i.trim()?i:`"${i}"`));return l`<li><span class="badge flat ${o}">${$}</span>
+    <span class="mono"><${x} name=${r} /> = ${u.join(" → ")}
+      ${n&&l`<span class="quiet"> (${w(n)})</span>`}
+      ${s&&l` <strong>${c("properties.overriddenBy",{key:w(s)})}</strong>`}</span></li>`}function L({diff:{removed:r,changed:n,added:a,overridden:e,changes:s,problem:o}}){const $=r+n+a;if(!$)return l`<p class="quiet">${o?c("properties.incomparable"):c("properties.none")}</p>`;const u={removed:f(r),changed:f(n),added:f(a)},i=$>s.length&&c("delivery.cut",{shown:f(s.length),total:f($)});return l`<p class="quiet">${c("properties.counts",u)} ${i}</p>
+    ${e&&l`<p class="banner warn">${c("properties.overridden",{n:f(e)})}</p>`}
+    <ul tabindex="0">${s.map(d=>l`<${G} change=${d} />`)}</ul>`}function O(r){const[n,a]=T(()=>Promise.resolve(!0)),e=F(r,!!a),s=e?.failure?c("properties.failed",{reason:e.failure}):!e&&c("properties.comparing"),o=e?.properties?l`<${L} diff=${e.properties} />`:s&&C.test(r.name)&&l`<p class="quiet">${s}</p>`;return(o||!e)&&l`<tr class="property-changes" ref=${n}><td colspan="5">${o}</td></tr>`}const U=({key:r,before:n,after:a})=>C.test(r)&&[n,a].every(e=>!e||v(e));function _({ns:r,name:n,before:a,after:e,together:s}){const o=[a,e].flatMap(u=>u??[]);return o.every(v)&&(C.test(n)||o.some(({value:u})=>/[:=]/.test(u)))&&l`<${O} key=${n} ns=${r} name=${n} before=${a?.value} after=${e?.value} ...${s} />`}const M=500;function z({step:r,expanded:n,onEdit:a}){const{key:e,before:s,after:o}=r,{values:$,masked:u}=S(e,[s,o]),[i,d]=h(u),p=b=>a([j(r,{value:b.target.value.replaceAll(`
+`,R(o.value)),encoding:"utf-8"})]);return l`<div class="change">${!n&&l`${$[0]} → ${i&&$[1]} `}${i?l`<button type="button" class="plain reveal" aria-label=${`${c("change.reveal")} ${e}`} onClick=${()=>d(!1)}>${c("change.reveal")}</button>`:l`<textarea class="mono" rows=${Math.min(8,o.value.split(`
+`).length)} spellcheck=${!1} aria-label=${c("key.editor",{name:e})}
+        value=${o.value.replaceAll(`\r
+`,`
+`)} onInput=${p}></textarea>`}</div>`}function H({ns:r,steps:n,open:a="",left:e=[],onLeft:s,onEdit:o,linkOf:$,actionOf:u}){const[i,d]=h(a);P(()=>{a&&d(a)},[a]);const[p,b]=h(M),k=I(n.filter(t=>!e.includes(t.key))),g=({key:t,before:y,after:m})=>l`<tr key="seen"><td colspan="5"><${q} name=${t} before=${y??E} after=${m??E}
+    labels=${[y&&!y.version?c("history.now"):B(y),c(m?"publish.after":"publish.deleted")]} /></td></tr>`;return l`<table class="plan stacked"><tbody>${n.slice(0,p).map(t=>l`<tr key=${t.key}>
+      ${s&&n.length>1&&l`<td><input type="checkbox" aria-label=${t.key} checked=${!e.includes(t.key)}
+        onChange=${y=>s(y.target.checked?e.filter(m=>m!==t.key):[...e,t.key])} /></td>`}
+      <th scope="row" class="mono long">${$?.(t.key)??l`<${x} name=${t.key} />`}</th><td><span class="badge flat ${t.after?"":"bad"}">${c(`import.${t.kind}`)}</span></td>
+      <td class="plan-change">${o&&t.after&&v(t.after)?l`<${z} step=${t} expanded=${i===t.key} onEdit=${o} />`:i!==t.key&&l`<${A} name=${t.key} before=${t.before} after=${t.after} />`}</td>
+      <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(i===t.key)} aria-label=${`${c("releases.see")} ${t.key}`}
+        onClick=${()=>d(i===t.key?"":t.key)}>${c("releases.see")}</button>${u?.(t.key)}</td></tr>
+    <${_} ns=${r} name=${t.key} before=${t.before} after=${t.after} together=${k} />
+    ${i===t.key&&g(t)}`)}</tbody></table>
+  ${n.length>p&&l`<p class="row"><span class="quiet">${c("delivery.cut",{shown:f(p),total:f(n.length)})}</span>
+    <button type="button" onClick=${()=>b(p+M)}>${c("timeline.more")}</button></p>`}`}export{H as P,U as l};
