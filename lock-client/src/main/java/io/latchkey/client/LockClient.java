@@ -211,6 +211,19 @@ public final class LockClient implements AutoCloseable {
         return core.session().disconnectedFor();
     }
 
+    /**
+     * Returns why the client has no connection, or empty while it is connected. If the servers reject its credentials,
+     * the {@link LatchkeyException#rejection rejection} is {@link RejectionReason#AUTHENTICATION_FAILED}.
+     */
+    public Optional<LatchkeyException> disconnectCause() {
+        Duration time = disconnectedFor();
+        if (time.isZero()) {
+            return Optional.empty();
+        }
+        String message = core.session().explain("no server has been reachable for " + time.toSeconds() + " s");
+        return Optional.of(new LatchkeyException(message, null, core.session().rejection()));
+    }
+
     /** Returns the current connection state. */
     public ConnectionState state() {
         return core.session().state();

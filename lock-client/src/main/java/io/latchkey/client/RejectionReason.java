@@ -6,6 +6,8 @@ public enum RejectionReason {
     PERMISSION_DENIED,
     /** The server accepts only authenticated clients, and the client has sent no credentials. */
     AUTHENTICATION_REQUIRED,
+    /** The servers reject the client's access token or password, so the client cannot connect. */
+    AUTHENTICATION_FAILED,
     /** The server rejects writes, because its disk is nearly full. */
     READ_ONLY
 }

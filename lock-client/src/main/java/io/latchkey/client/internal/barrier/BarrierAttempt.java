@@ -2,7 +2,6 @@ package io.latchkey.client.internal.barrier;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
-import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.recipe.NodeRemoval;
 import io.latchkey.client.internal.recipe.PendingOperation;
@@ -366,8 +365,7 @@ abstract class BarrierAttempt<T> extends PendingOperation<T> {
         if (resultAfterLeave != null) {
             succeed(resultAfterLeave);
         } else {
-            fail(new ServiceUnavailableException(what + ": timed out waiting for a response; last error: "
-                    + core.session().lastError()));
+            fail(ClientExceptions.disconnected(core, what, "timed out waiting for a response"));
         }
     }
 

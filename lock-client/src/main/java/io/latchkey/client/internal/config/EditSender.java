@@ -7,6 +7,7 @@ import io.latchkey.client.PublishOptions;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.config.EditPlan.Purpose;
 import io.latchkey.client.internal.config.EditPlan.Step;
+import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.SharedClientState;
@@ -105,8 +106,7 @@ final class EditSender {
                 new OutcomeUnknownException("connection lost while writing key " + key.key()
                         + "; the write may have been applied, so read the key before retrying");
             case UNAVAILABLE, SESSION_EXPIRED ->
-                new ServiceUnavailableException(subject + "timed out waiting for a connection; last error: "
-                        + core.session().lastError());
+                ClientExceptions.unavailable(core, "key " + key.key(), ResultCode.UNAVAILABLE);
             case CLOSED -> new ServiceUnavailableException(subject + "the client has been closed");
             case NO_AUTH ->
                 new LatchkeyException(

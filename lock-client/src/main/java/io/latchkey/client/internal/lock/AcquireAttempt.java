@@ -3,6 +3,7 @@ package io.latchkey.client.internal.lock;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LockUnavailableException;
+import io.latchkey.client.RejectionReason;
 import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
@@ -161,9 +162,14 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         if (queues.session().state() == ConnectionState.CONNECTED) {
             withdraw();
         } else {
-            fail(new OutageException(what + ": timed out while disconnected; last error: "
-                    + queues.session().lastError()));
+            failDisconnected("timed out while disconnected");
         }
+    }
+
+    private void failDisconnected(String symptom) {
+        String message = what + ": " + queues.session().explain(symptom);
+        RejectionReason rejection = queues.session().rejection();
+        fail(rejection == null ? new OutageException(message) : new LockUnavailableException(message, null, rejection));
     }
 
     // Completion.
@@ -183,12 +189,8 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
 
     void fail(ResultCode code) {
         switch (code) {
-            case SESSION_EXPIRED ->
-                fail(new OutageException(what + ": the session expired while waiting; last error: "
-                        + queues.session().lastError()));
-            case UNAVAILABLE ->
-                fail(new OutageException(what + ": timed out waiting for a connection; last error: "
-                        + queues.session().lastError()));
+            case SESSION_EXPIRED -> failDisconnected("the session expired while waiting");
+            case UNAVAILABLE -> failDisconnected("timed out waiting for a connection");
             case CLOSED -> fail("the client has been closed");
             default -> fail(new LockUnavailableException(what + ": " + code.description(), null, code.rejection()));
         }

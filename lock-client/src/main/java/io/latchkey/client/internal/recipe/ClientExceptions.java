@@ -18,24 +18,26 @@ public final class ClientExceptions {
     public static LatchkeyException of(SharedClientState core, String what, ResultCode code) {
         return switch (code) {
             case UNAVAILABLE, CONNECTION_LOST, SESSION_EXPIRED, CLOSED -> unavailable(core, what, code);
-            default -> new LatchkeyException(what + ": " + reason(core, code), null, code.rejection());
+            default -> new LatchkeyException(what + ": " + code.description(), null, code.rejection());
         };
     }
 
     /** Returns the exception for calls that only fail with unavailability. */
     public static ServiceUnavailableException unavailable(SharedClientState core, String what, ResultCode code) {
-        return new ServiceUnavailableException(what + ": " + reason(core, code), null, code.rejection());
+        return switch (code) {
+            case UNAVAILABLE, CONNECTION_LOST -> disconnected(core, what, "timed out waiting for a connection");
+            case SESSION_EXPIRED -> disconnected(core, what, "the session expired");
+            case CLOSED -> new ServiceUnavailableException(what + ": the client has been closed");
+            default -> new ServiceUnavailableException(what + ": " + code.description(), null, code.rejection());
+        };
     }
 
-    private static String reason(SharedClientState core, ResultCode code) {
-        return switch (code) {
-            case UNAVAILABLE, CONNECTION_LOST ->
-                "timed out waiting for a connection; last error: "
-                        + core.session().lastError();
-            case SESSION_EXPIRED -> "the session expired";
-            case CLOSED -> "the client has been closed";
-            default -> code.description();
-        };
+    /** Returns the exception for a missing connection, which is caused by an outage or by rejected credentials. */
+    public static ServiceUnavailableException disconnected(SharedClientState core, String what, String symptom) {
+        return new ServiceUnavailableException(
+                what + ": " + core.session().explain(symptom),
+                null,
+                core.session().rejection());
     }
 
     /** Returns the exception for a change with an unknown outcome. */

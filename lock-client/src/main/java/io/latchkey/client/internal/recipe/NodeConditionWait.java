@@ -2,7 +2,6 @@ package io.latchkey.client.internal.recipe;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
-import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.watch.NodeState;
@@ -69,8 +68,7 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
         if (core.session().state() == ConnectionState.CONNECTED) {
             succeed(false);
         } else {
-            fail(new ServiceUnavailableException(what + ": timed out while disconnected; last error: "
-                    + core.session().lastError()));
+            fail(ClientExceptions.disconnected(core, what, "timed out while disconnected"));
         }
     }
 

@@ -4,6 +4,7 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.RejectionReason;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.net.CallbackThreads;
 import io.latchkey.client.internal.net.Network;
@@ -154,7 +155,9 @@ public final class SharedClientState {
                 authRejected ? "" : " within " + options.connectTimeout().toMillis() + " ms";
         String message = "cannot open a session on " + options.servers().servers() + reason + "; last error: "
                 + session.lastError();
-        return authRejected ? new ServiceUnavailableException(message) : new ConnectTimeoutException(message);
+        return authRejected
+                ? new ServiceUnavailableException(message, null, RejectionReason.AUTHENTICATION_FAILED)
+                : new ConnectTimeoutException(message);
     }
 
     /** Returns how long the event loop may take to start before it is considered stuck. */

@@ -1,6 +1,7 @@
 package io.latchkey.client.internal.session;
 
 import io.latchkey.client.ConnectionState;
+import io.latchkey.client.RejectionReason;
 import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
@@ -91,7 +92,7 @@ public final class ZkSession {
     /** The shortest response time so far, or -1. */
     private long roundTripNanos = -1;
     /** Authentication failures since the last successful connection. */
-    private int authFailures;
+    private volatile int authFailures;
 
     private Runnable onAuthFailure = () -> {};
 
@@ -179,12 +180,19 @@ public final class ZkSession {
         lastError = error;
     }
 
-    /**
-     * Returns whether the servers reject the credentials, so that waiting for a connection is pointless. Confined to
-     * the event loop.
-     */
+    /** Returns whether the servers reject the credentials, so that waiting for a connection is pointless. Thread-safe. */
     public boolean isAuthRejected() {
         return authFailures >= AUTH_FAILURES_MAX;
+    }
+
+    /** Explains the missing connection. The symptom is omitted if the servers respond, but reject the credentials. */
+    public String explain(String symptom) {
+        return isAuthRejected() ? REFUSED : symptom + "; last error: " + lastError;
+    }
+
+    /** Returns the rejection that prevents a connection, or null. Thread-safe. */
+    public @Nullable RejectionReason rejection() {
+        return isAuthRejected() ? RejectionReason.AUTHENTICATION_FAILED : null;
     }
 
     boolean hasAuthFailures() {
@@ -680,7 +688,9 @@ public final class ZkSession {
             broken(REFUSED);
             return;
         }
-        if (++authFailures == 1) {
+        int failures = authFailures + 1; // Only the event loop writes it.
+        authFailures = failures;
+        if (failures == 1) {
             log.warn("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
         broken(REFUSED, true);
@@ -767,7 +777,7 @@ public final class ZkSession {
             lastError = "this process was paused for " + stillMillis
                     + " ms (for example by garbage collection, system sleep or CPU starvation)";
         }
-        expire(current, "no server responded within the session timeout; last error: " + lastError);
+        expire(current, explain("no server responded within the session timeout"));
         dial();
         return false;
     }
