@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger
 import kotlinx.coroutines.*
 import kotlinx.coroutines.flow.*
 import kotlinx.coroutines.reactor.ReactorContext
+import org.springframework.context.annotation.Lazy
 
 open class CoroutineWork {
     @Locked("orders/#{#id}")
@@ -18,10 +19,10 @@ open class CoroutineWork {
     open suspend fun shipIfFree(id: Long): String? = "shipped"
 
     @Locked("orders/#{#id}")
-    open fun stream(id: Long, body: Flow<Boolean>): Flow<Boolean> = body
+    open fun <T> stream(id: Long, body: Flow<T>): Flow<T> = body
 
     @Locked("orders/#{#id}")
-    open suspend fun suspendingStream(id: Long, body: Flow<Boolean>): Flow<Boolean> = body
+    open suspend fun <T> suspendingStream(id: Long, body: Flow<T>): Flow<T> = body
 }
 
 open class Skipping {
@@ -55,6 +56,27 @@ class SkippingScenario(private val work: Skipping) : Callable<List<Any?>> {
             runCatching { work.unit() }.isSuccess,
         )
     }
+}
+
+abstract class Orders {
+    @Locked("orders/#{#id}")
+    open suspend fun ship(id: Long, express: Boolean = false) { yield(); yield() }
+}
+
+open class CallsInCoroutine : Orders() {
+    open fun all(scope: CoroutineScope) { scope.launch { yield(); ship(1) } }
+}
+
+open class CallsAfterSuspending : Orders() {
+    open suspend fun all() { yield(); ship(1, true); yield() }
+}
+
+open class CallsByReference : Orders() {
+    open fun all(): suspend (Long, Boolean) -> Unit = this::ship
+}
+
+open class CallsProxy(@param:Lazy private val self: CallsProxy) : Orders() {
+    open suspend fun all() = coroutineScope { launch { self.ship(1) }; yield(); self.ship(2) }
 }
 
 open class ReturnsDeferred {
@@ -97,6 +119,9 @@ class CoroutineScenario(private val work: CoroutineWork, private val client: Loc
                 "nested" to work.ship(2) { withContext(Dispatchers.Default) { work.shipIfFree(2) } },
                 "skipped" to skipped,
                 "held while collecting" to work.stream(3, held).toList() + work.suspendingStream(3, held).toList(),
+                "nulls" to work.stream(3, flowOf(1, null, 2)).toList(),
+                "nulls after suspending" to runCatching { work.suspendingStream(3, flowOf(1, null, 2)).toList() }
+                    .exceptionOrNull()?.message?.contains("remove suspend"),
                 "free after cancellation" to work.ship(4) { true },
             )
         }

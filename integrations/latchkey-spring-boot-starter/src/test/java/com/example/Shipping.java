@@ -33,7 +33,7 @@ public class Shipping {
         return 1;
     }
 
-    @Locked(value = "orders/#{#id}", ifLost = Locked.IfLost.FAIL)
+    @Locked("orders/#{#id}")
     public <T> T shipOrFail(Object id, Callable<T> work) throws Exception {
         return work.call();
     }

@@ -159,10 +159,7 @@ class LockBeansConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static LockedValidator latchkeyLockedValidator(
             ConfigurableListableBeanFactory beans, LockedMethods methods, Environment environment) {
-        LockedValidator.Mode mode = Binder.get(environment)
-                .bind(LockedValidator.PROPERTY, LockedValidator.Mode.class)
-                .orElseGet(() -> LockedValidator.Mode.FAIL);
-        return new LockedValidator(beans, methods, mode);
+        return new LockedValidator(beans, methods, environment);
     }
 
     @Bean

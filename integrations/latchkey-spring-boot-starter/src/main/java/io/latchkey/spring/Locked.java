@@ -14,23 +14,24 @@ import java.lang.annotation.Target;
  * public void ship(long id) { ... }
  *
  * @Scheduled(cron = "0 0 3 * * *")
- * @Locked(value = "nightly-report", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP, minHold = "30s")
+ * @Locked("nightly-report")
  * public void report() { ... }
  * }</pre>
  *
  * <p>The lock is held until the method returns and the transaction in which it runs, its own or its caller's,
  * completes. For a method that returns {@code CompletionStage}, {@code CompletableFuture}, {@code Mono}, {@code Flux}
- * or {@code Publisher}, it is held until the result completes or is cancelled, although cancelled work may still be
- * running. For a Kotlin suspending function or {@code Flow}, it is held until the coroutine has ended, also after a
- * cancellation. Nested {@code @Locked} methods and {@link io.latchkey.client.DLock#asLock} views with the same lock
+ * or {@code Publisher}, a Kotlin suspending function or {@code Flow}, it is held until the work has ended, even if the
+ * caller cancels it. Nested {@code @Locked} methods and {@link io.latchkey.client.DLock#asLock} views with the same lock
  * name are reentrant.
+ *
+ * <p>With {@code @Scheduled}, one instance runs the method for each trigger time or period, and the others skip it.
  *
  * <p>By default, {@code @Async}, security, retry and caching apply outside the lock, and the method's transaction inside
  * it. Set {@code latchkey.locked.order} to use an explicit advice order instead.
  *
  * <p>Annotated methods are validated at startup, which fails if one would run without its lock: for example a private,
- * static or final method, or one that returns another deferred type. Set {@code latchkey.locked.validation=warn} to log
- * a warning instead. As with all proxy-based annotations, a call from the bean to itself bypasses the lock; startup logs a warning for the direct calls that it finds.
+ * static or final method, one that returns another deferred type, or one that its bean calls on {@code this}. Set {@code
+ * latchkey.locked.validation=warn} to log a warning instead.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -41,20 +42,20 @@ public @interface Locked {
     enum IfHeld {
         /** Fails with {@link LockHeldException}. */
         FAIL,
-        /** Skips the method. The result is null or an empty {@code Optional}, a stage with that value, or an empty publisher. */
+        /** Skips the method, without waiting unless {@link Locked#waitAtMost} is set. The result is null or an empty {@code Optional}, a stage with that value, or an empty publisher. */
         SKIP
     }
 
     /** The action when the lock is lost while the method runs, in which case another client may hold it. */
     enum IfLost {
-        /** Logs a warning and returns the method's result. */
+        /** Logs a warning, commits transactions and returns the method's result. For locks that only avoid duplicate work. */
         WARN,
         /**
          * Fails with {@link io.latchkey.client.LeaseLostException} when the method finishes, and rolls back a
-         * transaction that would commit after the loss is known.
+         * transaction that would commit after the loss is known. A reactive result or coroutine is cancelled.
          */
         FAIL,
-        /** Like {@link #FAIL}, and immediately interrupts the method's thread or cancels its asynchronous result. */
+        /** Like {@link #FAIL}, and immediately interrupts the method's thread or cancels its future. */
         INTERRUPT
     }
 
@@ -76,9 +77,9 @@ public @interface Locked {
 
     /**
      * The {@link io.latchkey.client.AcquireOptions#withMinHold minimum hold}, with a unit, such as {@code 30s}. The
-     * lock stays unavailable this long after its grant, even if the method returns or the instance crashes. For a
-     * scheduled job, it must exceed the difference between the instances' start times and be shorter than the period. A
-     * call that reenters a lock keeps the minimum hold of the outer call. Default: none.
+     * lock stays unavailable this long after its grant, even if the method returns or the instance crashes. A call
+     * that reenters a lock keeps the minimum hold of the outer call. Default: none. A scheduled job needs none to run
+     * once; an explicit {@code 0s} makes every instance run it, one at a time.
      */
     String minHold() default "";
 
@@ -86,5 +87,5 @@ public @interface Locked {
     IfHeld ifHeld() default IfHeld.FAIL;
 
     /** The action when the lock is lost while the method runs. */
-    IfLost ifLost() default IfLost.WARN;
+    IfLost ifLost() default IfLost.FAIL;
 }

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Runs on one instance at a time. */
+/** Runs on one instance in each period. */
 @Component
 class ReportJob {
     private static final Logger LOG = LoggerFactory.getLogger(ReportJob.class);

@@ -3,6 +3,7 @@ package io.latchkey.samples.orders;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.Leadership;
+import io.latchkey.client.LeaseLostException;
 import io.latchkey.spring.CurrentLock;
 import io.latchkey.spring.Elected;
 import io.latchkey.spring.Locked;
@@ -37,9 +38,17 @@ class RehearsalWorkload {
             Workload.publish(config, dedicatedLock);
             Workload.repeat("orders", () -> Workload.read(() -> describe(pool.get()), state(indicator)));
             for (String name : List.of(Workload.SHARED_LOCK, dedicatedLock)) {
-                Workload.repeat(name, () -> proxy.work(name));
+                Workload.repeat(name, () -> holdOnce(proxy, name));
             }
         };
+    }
+
+    private static void holdOnce(RehearsalWorkload proxy, String name) {
+        try {
+            proxy.work(name);
+        } catch (LeaseLostException expected) {
+            // The hold has recorded the loss, as in the other applications.
+        }
     }
 
     @Locked("#{#name}")

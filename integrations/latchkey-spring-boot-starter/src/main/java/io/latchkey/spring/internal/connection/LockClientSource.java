@@ -2,10 +2,11 @@ package io.latchkey.spring.internal.connection;
 
 import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ConnectionState;
+import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockUnavailableException;
-import io.latchkey.client.ServiceUnavailableException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +40,8 @@ public final class LockClientSource {
     }
 
     /**
-     * Returns the client without blocking. The caller may complete or cancel the result.
+     * Returns the client without blocking. The caller may complete or cancel the result, and reports its failure as
+     * {@link #unavailable}.
      *
      * @param wait the caller's time limit, or null to wait indefinitely
      * @param optional whether the caller skips its work instead of waiting longer
@@ -49,10 +51,10 @@ public final class LockClientSource {
         CompletableFuture<LockClient> attempt = clients.clientAsync();
         if (attempt.isDone() && !attempt.isCompletedExceptionally()) {
             LockClient client = attempt.join();
-            return failsFast && isLongOutage(client)
-                    ? CompletableFuture.failedFuture(
-                            new LockUnavailableException("cannot acquire a lock: no server has been reachable for "
-                                    + client.disconnectedFor().toSeconds() + " s"))
+            Optional<LatchkeyException> cause =
+                    failsFast && isLongOutage(client) ? client.disconnectCause() : Optional.empty();
+            return cause.isPresent()
+                    ? CompletableFuture.failedFuture(cause.get())
                     : CompletableFuture.completedFuture(client);
         }
         Connection pending = connect(attempt);
@@ -76,14 +78,14 @@ public final class LockClientSource {
     /**
      * Returns the client for a call that does not wait for other lock holders.
      *
-     * @throws LatchkeyException if no server is reachable, or the thread is interrupted
+     * @throws LockUnavailableException if no server is reachable, or the thread is interrupted
      */
     public LockClient reachableClient() {
         try {
             return await(client(Duration.ZERO, true));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServiceUnavailableException("interrupted while connecting");
+            throw new LockUnavailableException("interrupted while connecting", e);
         }
     }
 
@@ -92,14 +94,26 @@ public final class LockClientSource {
         try {
             return client.get();
         } catch (ExecutionException e) {
-            throw switch (e.getCause()) {
-                case LockUnavailableException outage ->
-                    new LockUnavailableException(String.valueOf(outage.getMessage()));
-                case ServiceUnavailableException outage ->
-                    new ServiceUnavailableException(String.valueOf(outage.getMessage()));
-                case null, default -> new IllegalStateException("cannot connect: " + e.getCause(), e);
-            };
+            throw e.getCause() instanceof LatchkeyException known
+                    ? unavailable(known)
+                    : new IllegalStateException("cannot connect: " + e.getCause(), e);
         }
+    }
+
+    /** Gives callers one exception type, whether or not the client has ever been connected. */
+    public static LockUnavailableException unavailable(LatchkeyException cause) {
+        return new LockUnavailableException(
+                "cannot acquire a lock: " + cause.getMessage(),
+                cause,
+                cause.rejection().orElse(null));
+    }
+
+    /** Returns whether the client is disconnected for a reason that waiting can resolve. */
+    public boolean isOutage(LockClient client) {
+        return client.state() != ConnectionState.CLOSED
+                && client.disconnectCause()
+                        .filter(cause -> cause.rejection().isEmpty())
+                        .isPresent();
     }
 
     /** Returns whether the client has been disconnected for longer than a failover takes. */

@@ -62,17 +62,27 @@ final class CoroutineHold {
                 ReactiveAdapterRegistry.getSharedInstance().getAdapter(flow.getClass()));
         return Flux.deferContextual(context -> {
             CoroutineHold hold = context.getOrDefault(CoroutineHold.class, null);
-            return adapter.toPublisher(hold == null ? flow : KotlinJobs.onCollect(flow, hold::add));
+            return adapter.toPublisher(
+                    KotlinJobs.replaceNulls(hold == null ? flow : KotlinJobs.onCollect(flow, hold::add)));
         });
     }
 
-    /** Spring adapts the flow of a suspending function before any advice sees it, so this replaces that last operator. */
+    /**
+     * Spring adapts the flow of a suspending function before any advice sees it, so this replaces that last operator. The
+     * proxy then adapts it back, and would take a null for the end of the flow.
+     */
     static Flux<Object> collectResult(Flux<Object> suspendingCall) {
         Scannable operators = Scannable.from(suspendingCall);
-        return operators.steps().toList().equals(SUSPENDING_FLOW)
+        Flux<Object> elements = operators.steps().toList().equals(SUSPENDING_FLOW)
                         && operators.scanUnsafe(Scannable.Attr.PARENT) instanceof Mono<?> flow
                 ? flow.flatMapMany(CoroutineHold::collect)
                 : suspendingCall;
+        return elements.doOnNext(element -> {
+            if (KotlinJobs.isNull(element)) {
+                throw new IllegalStateException("a Spring proxy cannot pass null in the Flow of a suspending function;"
+                        + " remove suspend from the @Locked function");
+            }
+        });
     }
 
     /** Returns the work for one subscription. */

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 /** One share of a lock, held for a call of a {@link Locked} method or for the transaction of that call. */
 record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
+    private static final long ABANDONED_WARNING_SECONDS = 60;
 
     boolean isValid() {
         return lease.isValid();
@@ -91,6 +92,22 @@ record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 // The application's callbacks must not run on the JVM's shared timer thread.
                 .exceptionallyAsync(this::unconfirmed, Thread::startVirtualThread);
+    }
+
+    /** Reports work that still holds the lock long after its caller has stopped waiting, as nothing else would. */
+    void warnUnlessEndsSoon(CompletableFuture<?> work) {
+        var unused = work.handle((value, failure) -> true)
+                .completeOnTimeout(false, ABANDONED_WARNING_SECONDS, TimeUnit.SECONDS)
+                .thenAccept(ended -> {
+                    if (!ended && isValid()) {
+                        LOG.warn(
+                                "{} still holds lock {}, because its work has not ended {} s after its caller stopped"
+                                        + " waiting; give the work a timeout, or return a Flux if it is endless",
+                                method,
+                                name(),
+                                ABANDONED_WARNING_SECONDS);
+                    }
+                });
     }
 
     private boolean unconfirmed(Throwable failure) {

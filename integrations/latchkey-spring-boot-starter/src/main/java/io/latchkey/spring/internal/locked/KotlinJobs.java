@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -35,6 +36,11 @@ public final class KotlinJobs {
     private static final Method ENSURE_ACTIVE = ClassUtils.getMethod(JOBS, "ensureActive", CONTEXT);
     private static final Method ON_START =
             ClassUtils.getMethod(FLOWS, "onStart", type("kotlinx.coroutines.flow.Flow"), FUNCTION2);
+    private static final Method MAP =
+            ClassUtils.getMethod(FLOWS, "map", type("kotlinx.coroutines.flow.Flow"), FUNCTION2);
+    /** Stands for null while a flow is a publisher, which must not emit it. */
+    private static final Object NULL = new Object();
+
     private static final Object JOB_KEY = Objects.requireNonNull(
             ReflectionUtils.getField(Objects.requireNonNull(ReflectionUtils.findField(JOB, "Key")), null));
 
@@ -66,6 +72,25 @@ public final class KotlinJobs {
             ReflectionUtils.invokeMethod(ENSURE_ACTIVE, null, context);
         });
         return Objects.requireNonNull(ReflectionUtils.invokeMethod(ON_START, null, flow, report));
+    }
+
+    /** Returns a flow that can be adapted to a publisher. */
+    static Object replaceNulls(Object flow) {
+        return map(flow, element -> Objects.requireNonNullElse(element, NULL));
+    }
+
+    /** Reverses {@link #replaceNulls}. */
+    static Object restoreNulls(Object flow) {
+        return map(flow, element -> isNull(element) ? null : element);
+    }
+
+    static boolean isNull(@Nullable Object element) {
+        return element == null || NULL.equals(element);
+    }
+
+    private static Object map(Object flow, Function<@Nullable Object, @Nullable Object> mapper) {
+        Object transform = returning(FUNCTION2, args -> mapper.apply(args[0]));
+        return Objects.requireNonNull(ReflectionUtils.invokeMethod(MAP, null, flow, transform));
     }
 
     /**
@@ -119,14 +144,18 @@ public final class KotlinJobs {
     }
 
     private static Object function(Class<?> type, Consumer<Object[]> body) {
-        InvocationHandler handler = (self, method, args) -> {
-            if (method.getDeclaringClass() == Object.class) {
-                return ReflectionUtils.invokeMethod(method, body, args);
-            }
+        return returning(type, args -> {
             body.accept(args);
             return null;
-        };
-        return proxy(handler, type);
+        });
+    }
+
+    private static Object returning(Class<?> type, Function<Object[], @Nullable Object> body) {
+        return proxy(
+                (self, method, args) -> method.getDeclaringClass() == Object.class
+                        ? ReflectionUtils.invokeMethod(method, body, args)
+                        : body.apply(args),
+                type);
     }
 
     private static Object proxy(InvocationHandler handler, Class<?>... types) {

@@ -5,6 +5,7 @@ import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.LockUnavailableException;
+import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.spring.Locked;
 import io.latchkey.spring.internal.connection.LockClientSource;
@@ -82,10 +83,14 @@ final class LockAcquirer {
         try {
             return lock.tryAcquire(options);
         } catch (LockUnavailableException e) {
-            if (!retriesAfterOutage(options) || clients.isLongOutage(client)) {
+            if (e.rejection().isPresent() || !retriesAfterOutage(options) || clients.isLongOutage(client)) {
                 throw e;
             }
-            lock.inspect(); // Returns when a server responds.
+            try {
+                lock.inspect(); // Returns when a server responds.
+            } catch (ServiceUnavailableException outage) {
+                throw LockClientSource.unavailable(outage);
+            }
             return lock.tryAcquire(options);
         }
     }

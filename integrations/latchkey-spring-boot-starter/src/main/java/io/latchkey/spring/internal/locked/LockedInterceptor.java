@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.beans.factory.DisposableBean;
 
 /** Calls a {@link Locked} method under its lock. Reactive methods are delegated to {@link ReactiveLocking}. */
-public final class LockedInterceptor implements MethodInterceptor {
+public final class LockedInterceptor implements MethodInterceptor, DisposableBean {
     static final boolean TRANSACTIONS_PRESENT =
             ResultKind.isPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
 
@@ -31,6 +32,7 @@ public final class LockedInterceptor implements MethodInterceptor {
     private static final String HELD_ATTRIBUTE = HeldLock.class.getName();
 
     private final LockAcquirer acquirer;
+    private final ScheduledTurns turns;
     private final HeldLocks current;
     private final RunningCalls running;
     private final LockedMethods methods;
@@ -49,14 +51,23 @@ public final class LockedInterceptor implements MethodInterceptor {
             LockedValidator validator,
             Duration releaseTimeout) {
         this.acquirer = new LockAcquirer(clients, waits);
+        this.turns = new ScheduledTurns(clients, waits);
         this.current = current;
         this.running = running;
         this.methods = methods;
         this.validator = validator;
         this.releaseTimeout = releaseTimeout;
         this.transactions = TRANSACTIONS_PRESENT ? new TransactionLocks(current, running) : null;
-        this.reactive =
-                ResultKind.REACTOR_PRESENT ? new ReactiveLocking(clients, waits, current, releaseTimeout) : null;
+        this.reactive = ResultKind.REACTOR_PRESENT
+                ? new ReactiveLocking(clients, waits, turns, current, running, releaseTimeout)
+                : null;
+    }
+
+    @Override
+    public void destroy() {
+        if (reactive != null) {
+            reactive.close();
+        }
     }
 
     void onBeanCreated(Object bean) {
@@ -113,6 +124,9 @@ public final class LockedInterceptor implements MethodInterceptor {
     private @Nullable Object invokeBlocking(LockedMethod method, MethodInvocation call) throws Throwable {
         Optional<HeldLock> held;
         try {
+            if (turns.isOtherInstancesTurn(method, call)) {
+                return SkipResults.ofScheduledRun(method);
+            }
             held = acquirer.acquire(method, method.evaluate(call));
         } catch (InterruptedException e) {
             throw interrupted(call, method, e);
@@ -144,7 +158,6 @@ public final class LockedInterceptor implements MethodInterceptor {
             if (result instanceof CompletionStage<?> stage
                     && held.method().returnType().isAssignableFrom(CompletableFuture.class)) {
                 CompletableFuture<?> released = releaseOnCompletion(held, stage);
-                running.track(held.method(), released);
                 deferred = true;
                 return released;
             }
@@ -190,9 +203,14 @@ public final class LockedInterceptor implements MethodInterceptor {
         }
     }
 
-    /** Returns a future with the outcome of the stage, which completes after the lock is released. */
+    /**
+     * Returns a future with the outcome of the stage, which completes after the lock is released. Cancelling it does not
+     * cancel the stage, which would not stop the work but hide its end.
+     */
     private CompletableFuture<?> releaseOnCompletion(HeldLock held, CompletionStage<?> stage) {
         CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        running.track(held.method(), released);
         AtomicBoolean finished = new AtomicBoolean();
         var unusedStage = stage.whenComplete((value, failure) -> {
             if (!finished.compareAndSet(false, true)) {
@@ -205,35 +223,36 @@ public final class LockedInterceptor implements MethodInterceptor {
                 } else {
                     result.completeExceptionally(outcome);
                 }
+                released.complete(true);
             });
         });
-        Runnable cancel = () -> {
-            if (finished.compareAndSet(false, true)) {
-                try {
-                    if (stage instanceof Future<?> future) {
-                        future.cancel(true);
-                    }
-                } catch (UnsupportedOperationException e) {
-                    LOG.debug("The stage of {} cannot be cancelled", held.method(), e);
-                } finally {
-                    held.close();
-                }
-            }
-        };
         var unusedResult = result.whenComplete((value, failure) -> {
-            if (result.isCancelled()) {
-                cancel.run();
+            if (!finished.get()) {
+                held.warnUnlessEndsSoon(released);
             }
         });
         if (held.method().interruptsIfLost()) {
             held.onLost(() -> {
-                if (!finished.get()) {
-                    cancel.run();
+                if (finished.compareAndSet(false, true)) {
+                    cancel(stage, held);
                     result.completeExceptionally(held.lossException());
+                    released.complete(true);
                 }
             });
         }
         return result;
+    }
+
+    private static void cancel(CompletionStage<?> stage, HeldLock held) {
+        try {
+            if (stage instanceof Future<?> future) {
+                future.cancel(true);
+            }
+        } catch (UnsupportedOperationException e) {
+            LOG.debug("The stage of {} cannot be cancelled", held.method(), e);
+        } finally {
+            held.close();
+        }
     }
 
     private static @Nullable Throwable outcome(HeldLock held, @Nullable Throwable failure) {

@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
@@ -36,6 +39,7 @@ import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The parsed {@link Locked} annotation of one method. Placeholders are resolved once, so that a configuration change
@@ -44,6 +48,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 final class LockedMethod {
     private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
     private static final Pattern BARE_VARIABLE = Pattern.compile("#[\\p{L}_]");
+    private static final Pattern VARIABLE = Pattern.compile("#([\\p{L}_][\\p{L}\\d_]*)");
     private static final Pattern BUILT_IN_VARIABLE = Pattern.compile("root|this|[ap]\\d+");
 
     private final Method method;
@@ -54,6 +59,8 @@ final class LockedMethod {
     private final List<Expression> name;
     private final List<Expression> wait;
     private final List<Expression> minHold;
+    /** Parsed on the first call, so that Spring is the one to report a malformed schedule. */
+    private final SingletonSupplier<Optional<JobSchedule>> schedule;
     /** Mistakes that make every call fail. */
     private final List<String> errors = new ArrayList<>();
     /** Probable mistakes that do not prevent a call. */
@@ -66,8 +73,9 @@ final class LockedMethod {
         this.kind = ResultKind.of(method, targetClass);
         this.skipValue = SkipResults.emptyValue(method, targetClass, kind);
         this.name = parse("name", locked.value());
-        this.wait = parse("waitAtMost", locked.waitAtMost());
+        this.wait = parse("waitAtMost", skips() && locked.waitAtMost().isEmpty() ? "0s" : locked.waitAtMost());
         this.minHold = parse("minHold", locked.minHold());
+        this.schedule = SingletonSupplier.of(() -> parseSchedule(targetClass));
         checkName();
         checkWait();
         checkMinHold();
@@ -76,6 +84,19 @@ final class LockedMethod {
                     .ifPresent(
                             type -> errors.add("ifHeld = SKIP returns null, so the return type must not be " + type));
         }
+    }
+
+    private Optional<JobSchedule> parseSchedule(Class<?> targetClass) {
+        boolean everyInstance = minHold.size() == 1
+                && minHold.getFirst() instanceof LiteralExpression literal
+                && literal.getExpressionString().matches("0+[a-z]*");
+        EmbeddedValueResolver resolver = new EmbeddedValueResolver(beans);
+        return everyInstance
+                ? Optional.empty()
+                : Optional.ofNullable(JobSchedule.of(
+                        method,
+                        targetClass,
+                        text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "")));
     }
 
     private List<Expression> parse(String attribute, String text) {
@@ -158,10 +179,6 @@ final class LockedMethod {
 
     private void checkWait() {
         if (wait.size() == 1 && wait.get(0) instanceof LiteralExpression literal) {
-            if (skips() && literal.getExpressionString().isEmpty()) {
-                warnings.add("ifHeld = SKIP has no effect without waitAtMost, because the call waits indefinitely; set"
-                        + " waitAtMost = \"0s\" to skip the call while the lock is held");
-            }
             try {
                 var unused = waitOptions(literal.getExpressionString());
             } catch (IllegalArgumentException e) {
@@ -300,8 +317,39 @@ final class LockedMethod {
         return skipValue;
     }
 
-    boolean hasSameName(LockedMethod other) {
-        return locked.value().equals(other.locked.value());
+    /**
+     * Returns whether a call of this method holds the lock of a call that it makes, for as long as that call works.
+     *
+     * @param arguments identifies the value of each argument with a number, which is negative if it is unknown
+     */
+    boolean covers(List<Integer> arguments, LockedMethod callee, List<Integer> calleeArguments) {
+        Optional<String> own = nameIn(arguments);
+        return own.isPresent()
+                && own.equals(callee.nameIn(calleeArguments))
+                && (callee.kind == ResultKind.VALUE || callee.kind == kind);
+    }
+
+    /** Returns the name with the numbers of the arguments instead of its variables, or empty if one is unknown. */
+    private Optional<String> nameIn(List<Integer> arguments) {
+        List<String> parameters =
+                Arrays.asList(Objects.requireNonNullElse(PARAMETER_NAMES.getParameterNames(method), new String[0]));
+        StringBuilder text = new StringBuilder();
+        Matcher variable = VARIABLE.matcher(locked.value());
+        while (variable.find()) {
+            String word = variable.group(1);
+            int index = word.matches("[ap]\\d{1,3}") ? Integer.parseInt(word.substring(1)) : parameters.indexOf(word);
+            if (index < 0 || index >= arguments.size() || arguments.get(index) < 0) {
+                return Optional.empty();
+            }
+            variable.appendReplacement(text, "#" + arguments.get(index));
+        }
+        return Optional.of(variable.appendTail(text).toString());
+    }
+
+    /** Returns the schedule if only one instance must run the method in each of its periods, otherwise null. */
+    @Nullable
+    JobSchedule schedule() {
+        return schedule.obtain().orElse(null);
     }
 
     ResultKind kind() {

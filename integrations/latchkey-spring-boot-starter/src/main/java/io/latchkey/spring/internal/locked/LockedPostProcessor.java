@@ -90,6 +90,9 @@ public final class LockedPostProcessor
     public void afterSingletonsInstantiated() {
         beans.getBeanNamesIterator().forEachRemaining(name -> {
             Object singleton = beans.getSingleton(name);
+            if (singleton != null) {
+                interceptor.onBeanCreated(singleton);
+            }
             if (processed.contains(name) || singleton instanceof AopInfrastructureBean) {
                 return;
             }

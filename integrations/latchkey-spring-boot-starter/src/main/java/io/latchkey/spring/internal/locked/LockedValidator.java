@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +18,10 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Checks {@link Locked} methods: fails if one would run without its lock, and logs all other mistakes. Thread-safe. */
@@ -49,12 +53,13 @@ public final class LockedValidator {
     private final LockedMethods methods;
     private final Mode mode;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
-    private final Set<Class<?>> checkedForSelfInvocation = ConcurrentHashMap.newKeySet();
+    /** Cached, because each instance of a prototype or scoped bean is validated. */
+    private final Map<Class<?>, Set<String>> selfInvocations = new ConcurrentHashMap<>();
 
-    public LockedValidator(ConfigurableListableBeanFactory beans, LockedMethods methods, Mode mode) {
+    public LockedValidator(ConfigurableListableBeanFactory beans, LockedMethods methods, Environment environment) {
         this.beans = beans;
         this.methods = methods;
-        this.mode = mode;
+        this.mode = Binder.get(environment).bind(PROPERTY, Mode.class).orElseGet(() -> Mode.FAIL);
     }
 
     /** @throws IllegalStateException if a method would run without its lock, unless the mode is {@code WARN} */
@@ -72,25 +77,25 @@ public final class LockedValidator {
                 unprotected.add(message(locked, reason));
             }
         }
-        if (checkedForSelfInvocation.add(type)) {
-            checkSelfInvocations(type);
-        }
         if (!unprotected.isEmpty()) {
             reject(String.join("\n", unprotected));
         }
+        if (!NativeDetector.inNativeImage()) { // Its build has checked them.
+            validateCalls(beanName, type, proxying);
+        }
     }
 
-    /** Only a warning, because the caller may always run under the same lock through another method. */
-    private void checkSelfInvocations(Class<?> type) {
-        List<Method> annotated = methods.in(type);
-        for (SelfInvocations.Call call : SelfInvocations.find(type, annotated)) {
-            LockedMethod target = methods.get(call.target(), type);
-            if (annotated.stream()
-                    .noneMatch(caller -> caller.getName().equals(call.caller())
-                            && methods.get(caller, type).hasSameName(target))) {
-                warnOnce("@Locked on " + target + ": the call from " + type.getSimpleName() + "." + call.caller()
-                        + " bypasses the proxy and takes no lock; call the method through another bean");
-            }
+    /** @throws IllegalStateException if the bean calls a method without its lock, unless the mode is {@code WARN} */
+    void validateCalls(String beanName, Class<?> beanClass, Proxying proxying) {
+        Set<String> calls = selfInvocations.computeIfAbsent(
+                ClassUtils.getUserClass(beanClass),
+                type -> SelfInvocations.find(
+                        type,
+                        methods,
+                        name -> proxying != Proxying.SUBCLASS
+                                || callbackNames(beanName, type).contains(name)));
+        if (!calls.isEmpty()) {
+            reject(String.join("\n", calls));
         }
     }
 
@@ -99,7 +104,7 @@ public final class LockedValidator {
         reject(message(method, LockedMethod.unsupportedResult(result.getClass().getName())));
     }
 
-    private static String message(LockedMethod method, String reason) {
+    static String message(LockedMethod method, String reason) {
         return "@Locked cannot protect " + method + ": " + reason;
     }
 
@@ -162,9 +167,12 @@ public final class LockedValidator {
     }
 
     private boolean isLifecycleCallback(String beanName, Method method, Class<?> type) {
-        if (method.getParameterCount() > 0) {
-            return false;
-        }
+        return method.getParameterCount() == 0
+                && (callbackNames(beanName, type).contains(method.getName())
+                        || LIFECYCLE_ANNOTATIONS.stream().anyMatch(MergedAnnotations.from(method)::isPresent));
+    }
+
+    private List<String> callbackNames(String beanName, Class<?> type) {
         List<String> callbacks = new ArrayList<>();
         if (InitializingBean.class.isAssignableFrom(type)) {
             callbacks.add("afterPropertiesSet");
@@ -177,7 +185,6 @@ public final class LockedValidator {
             callbacks.addAll(List.of(Objects.requireNonNullElse(definition.getInitMethodNames(), new String[0])));
             callbacks.addAll(List.of(Objects.requireNonNullElse(definition.getDestroyMethodNames(), new String[0])));
         }
-        return callbacks.contains(method.getName())
-                || LIFECYCLE_ANNOTATIONS.stream().anyMatch(MergedAnnotations.from(method)::isPresent);
+        return callbacks;
     }
 }

@@ -31,25 +31,39 @@ final class ReactiveTransactionLocks {
         return Optional.empty();
     }
 
-    /** Keeps the lock held until the subscriber's transaction, if there is one, has committed or rolled back. */
-    static void holdUntilCompletion(ContextView context, HeldLock lock, Duration releaseTimeout) {
+    /**
+     * Keeps the lock held until the subscriber's transaction, if there is one, has committed or rolled back.
+     *
+     * @param stopped the transaction stays open until this completes, so that cancelled work cannot continue outside it
+     * @return false if the transaction may have ended already, because the call was cancelled
+     */
+    static boolean holdUntilCompletion(
+            ContextView context,
+            HeldLock lock,
+            ReactiveWork work,
+            CompletableFuture<?> stopped,
+            Duration releaseTimeout) {
         TransactionContext transaction = context.getOrDefault(TransactionContext.class, null);
         if (transaction == null || !transaction.isActualTransactionActive()) {
-            return;
+            return true;
         }
         Set<TransactionSynchronization> synchronizations = transaction.getSynchronizations();
         if (synchronizations == null) {
-            return;
+            return true;
         }
-        // A cancellation on another thread releases the call's lease and then ends the transaction, which ignores later
-        // registrations. In this order, either the registration is in time or the lease can no longer be shared.
-        Release release = new Release(transaction, new CompletableFuture<>(), releaseTimeout);
+        // A cancellation on another thread marks the work and then ends the transaction, which ignores later
+        // registrations. In this order, either the registration is in time or the mark is visible.
+        Release release = new Release(transaction, new CompletableFuture<>(), stopped, releaseTimeout);
         HeldLock share = null;
         JOINING.lock();
         try {
             synchronizations.add(release);
+            if (work.isCancelled()) {
+                return false;
+            }
             share = lock.share();
             transaction.getResources().putIfAbsent(new Key(share.name()), share);
+            return true;
         } finally {
             JOINING.unlock();
             release.share().complete(Optional.ofNullable(share));
@@ -58,11 +72,23 @@ final class ReactiveTransactionLocks {
 
     /** @param share empty if the call was cancelled or lost its lock before it joined the transaction */
     private record Release(
-            TransactionContext transaction, CompletableFuture<Optional<HeldLock>> share, Duration timeout)
+            TransactionContext transaction,
+            CompletableFuture<Optional<HeldLock>> share,
+            CompletableFuture<?> stopped,
+            Duration timeout)
             implements TransactionSynchronization {
         @Override
         public Mono<Void> beforeCommit(boolean readOnly) {
-            return held().doOnNext(HeldLock::checkNotLost).then();
+            return afterWork().doOnNext(HeldLock::checkNotLost).then();
+        }
+
+        @Override
+        public Mono<Void> beforeCompletion() {
+            return afterWork().then();
+        }
+
+        private Mono<HeldLock> afterWork() {
+            return held().delayUntil(_ -> ReactiveLocking.observe(stopped));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.latchkey.spring.internal.locked;
 
 import io.latchkey.spring.Locked;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.TypeVariable;
 import java.util.Map;
@@ -38,6 +39,12 @@ final class SkipResults {
             case STAGE -> EMPTY.get(type.getGeneric().toClass());
             default -> null;
         };
+    }
+
+    /** Returns the result of a scheduled run that is skipped. The scheduler ignores it, but a proxy requires one. */
+    static @Nullable Object ofScheduledRun(LockedMethod method) {
+        Class<?> type = method.returnType();
+        return type.isPrimitive() && type != void.class ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 
     /** Describes the return type if the method's callers cannot accept null. */

@@ -18,7 +18,7 @@ final class TransactionLocks {
 
     private final HeldLocks current;
     private final RunningCalls running;
-    private final BeginListener listener = new BeginListener();
+    private final LossListener listener = new LossListener();
     /**
      * Keyed by thread instead of being a transaction resource, so that a lock stays reentrant while its transaction is
      * suspended by {@code REQUIRES_NEW}. Not a thread-local, because JTA can complete on another thread.
@@ -40,11 +40,23 @@ final class TransactionLocks {
     }
 
     /** Makes a transaction that starts inside a {@link Locked} method roll back if that method's lock is lost. */
-    private final class BeginListener implements TransactionExecutionListener {
+    private final class LossListener implements TransactionExecutionListener {
         @Override
         public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
             if (failure == null && transaction.isNewTransaction() && isTransactionActive()) {
                 current.all().forEach(TransactionLocks::rollBackIfLost);
+            }
+        }
+
+        /** Checks again after all synchronizations, which can take long enough for the lock to be lost. */
+        @Override
+        public void beforeCommit(TransactionExecution transaction) {
+            if (transaction.isNewTransaction() && isTransactionActive()) {
+                for (TransactionSynchronization each : TransactionSynchronizationManager.getSynchronizations()) {
+                    if (each instanceof LossCheck check) {
+                        check.lock().checkNotLost();
+                    }
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.latchkey.spring.internal.aot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ConfigValue;
 import io.latchkey.spring.LatchkeyAutoConfiguration;
@@ -36,15 +37,34 @@ class RuntimeHintsTest {
         public void ship(long id) {}
     }
 
-    @Test
-    void hints_cover_live_records_refreshed_fields_and_the_starters_properties() throws Exception {
-        DefaultGenerationContext generation = new DefaultGenerationContext(
-                new ClassNameGenerator(ClassName.get(Orders.class.getPackageName(), "Application")),
-                new InMemoryGeneratedFiles());
+    static class CallsItself {
+        @Locked("orders")
+        public void ship() {}
+
+        public Runnable task() {
+            return this::ship;
+        }
+    }
+
+    private final DefaultGenerationContext generation = new DefaultGenerationContext(
+            new ClassNameGenerator(ClassName.get(Orders.class.getPackageName(), "Application")),
+            new InMemoryGeneratedFiles());
+
+    private void process(Class<?> bean) {
         try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-            context.register(LatchkeyAutoConfiguration.class, Orders.class);
+            context.register(LatchkeyAutoConfiguration.class, bean);
             new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
         }
+    }
+
+    @Test
+    void build_fails_for_a_call_that_bypasses_its_lock() {
+        assertThatThrownBy(() -> process(CallsItself.class)).hasMessageContaining("bypasses the proxy");
+    }
+
+    @Test
+    void hints_cover_live_records_refreshed_fields_and_the_starters_properties() throws Exception {
+        process(Orders.class);
         ReflectionHintsPredicates reflection = RuntimeHintsPredicates.reflection();
         assertThat(reflection
                         .onConstructor(Pool.class.getDeclaredConstructors()[0])

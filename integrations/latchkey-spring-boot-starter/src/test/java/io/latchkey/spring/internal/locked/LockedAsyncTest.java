@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.LeaseLostException;
+import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.spring.CurrentLock;
 import io.latchkey.spring.LockFixture;
@@ -18,11 +19,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.reactivestreams.Publisher;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.Async;
@@ -40,6 +48,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /** Methods that return before their work is complete. */
 class LockedAsyncTest {
@@ -69,7 +78,7 @@ class LockedAsyncTest {
     static class Setup {}
 
     static class Work {
-        @Locked(value = "#{#name}", waitAtMost = "0s", ifLost = Locked.IfLost.FAIL)
+        @Locked(value = "#{#name}", waitAtMost = "0s")
         public CompletableFuture<String> stage(String name, Supplier<CompletableFuture<String>> body) {
             return body.get();
         }
@@ -95,13 +104,13 @@ class LockedAsyncTest {
             return Mono.just("ran");
         }
 
-        @Locked(value = "#{#name}", ifLost = Locked.IfLost.INTERRUPT)
+        @Locked("#{#name}")
         public Flux<String> flux(String name, Flux<String> body) {
             return body;
         }
 
         @Transactional
-        @Locked(value = "#{#name}", ifLost = Locked.IfLost.FAIL)
+        @Locked("#{#name}")
         public Mono<String> transactional(String name, Supplier<Mono<String>> body) {
             return body.get();
         }
@@ -161,11 +170,119 @@ class LockedAsyncTest {
     }
 
     @Test
-    void cancelling_the_returned_future_cancels_the_work_and_releases_the_lock() throws Exception {
+    void cancelled_future_keeps_the_lock_until_its_work_has_ended() throws Exception {
         CompletableFuture<String> body = new CompletableFuture<>();
         work.stage("cancel", () -> body).cancel(true);
-        assertThat(body).isCancelled();
+        assertHeld("cancel");
+        body.complete("done");
         locks.awaitQueueSize("cancel", 0);
+    }
+
+    /** The application's requests are ordered, so this read follows any release. */
+    private static void assertHeld(String name) throws InterruptedException {
+        assertThat(context.getBean(LockClient.class).lock(name).inspect().size())
+                .isEqualTo(1);
+    }
+
+    /** Like a JDBC call, this ignores interrupts. */
+    private record BlockingCall(CompletableFuture<Boolean> started, CompletableFuture<String> result) {
+        BlockingCall() {
+            this(new CompletableFuture<>(), new CompletableFuture<>());
+        }
+
+        String run() {
+            started.complete(true);
+            return result.join();
+        }
+
+        Mono<String> onScheduler() {
+            return Mono.fromCallable(this::run).subscribeOn(Schedulers.boundedElastic());
+        }
+
+        Mono<String> inFuture() {
+            return Mono.fromFuture(() -> CompletableFuture.supplyAsync(this::run, Thread::startVirtualThread));
+        }
+
+        void assertKeepsLock(String name, Runnable cancel) throws Exception {
+            LockFixture.get(started);
+            cancel.run();
+            assertHeld(name);
+            result.complete("done");
+            locks.awaitQueueSize(name, 0);
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> cancelled_publisher_keeps_the_lock_until_its_work_has_ended() {
+        Map<String, BiFunction<String, BlockingCall, Publisher<String>>> cases = Map.of(
+                "scheduler", (name, call) -> work.mono(name, call::onScheduler),
+                "future", (name, call) -> work.mono(name, call::inFuture),
+                "body",
+                        (name, call) ->
+                                work.mono(name, () -> Mono.just(call.run())).subscribeOn(Schedulers.boundedElastic()),
+                "nested", (name, call) -> work.mono(name, () -> work.mono("inner", call::inFuture)),
+                "endless-scheduler",
+                        (name, call) -> work.flux(name, call.onScheduler().repeat()),
+                "endless-future",
+                        (name, call) -> work.flux(name, call.inFuture().repeat()));
+        return cases.entrySet().stream()
+                .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> {
+                    BlockingCall call = new BlockingCall();
+                    Disposable caller = Flux.from(each.getValue().apply(each.getKey(), call))
+                            .subscribe();
+                    call.assertKeepsLock(each.getKey(), caller::dispose);
+                }));
+    }
+
+    @Test
+    void parallel_work_of_a_cancelled_stream_keeps_the_lock() throws Exception {
+        BlockingCall call = new BlockingCall();
+        Flux<String> parallel =
+                Flux.merge(call.onScheduler(), Mono.fromFuture(call.started()).thenReturn("first"));
+        CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
+        assertThat(work.flux("parallel", parallel.doOnCancel(() -> cancelled.complete(true)))
+                        .blockFirst(LockFixture.BOUND))
+                .isEqualTo("first");
+        LockFixture.get(cancelled);
+        call.assertKeepsLock("parallel", () -> {});
+    }
+
+    @Test
+    void timeout_inside_the_method_fails_the_call_but_keeps_the_lock() throws Exception {
+        BlockingCall call = new BlockingCall();
+        Mono<String> timed = work.mono("timeout", () -> call.onScheduler().timeout(Mono.fromFuture(call.started())));
+        assertThatThrownBy(() -> LockFixture.get(timed.toFuture())).hasCauseInstanceOf(TimeoutException.class);
+        call.assertKeepsLock("timeout", () -> {});
+    }
+
+    @Test
+    void cancelled_transaction_rolls_back_after_its_work_has_ended() throws Exception {
+        for (boolean callers : List.of(true, false)) {
+            BlockingCall call = new BlockingCall();
+            Mono<String> mono = callers
+                    ? TransactionalOperator.create(transactions).transactional(work.mono("tx", call::inFuture))
+                    : work.transactional("tx", call::inFuture);
+            Disposable caller = mono.subscribe();
+            call.assertKeepsLock("tx", () -> {
+                caller.dispose();
+                assertThat(transactions.log).isEmpty();
+            });
+            assertThat(transactions.log).containsExactly("rollback");
+        }
+    }
+
+    @Test
+    void lock_loss_rolls_back_a_reactive_transaction_that_starts_inside_the_method() throws Exception {
+        CompletableFuture<LockLease> lease = new CompletableFuture<>();
+        Mono<String> inTransaction = TransactionalOperator.create(transactions)
+                .transactional(Mono.deferContextual(view -> {
+                    lease.complete(view.get(LockLease.class));
+                    return Mono.never();
+                }));
+        CompletableFuture<String> result = work.mono("tx", () -> inTransaction).toFuture();
+        locks.lose(LockFixture.get(lease));
+        assertThatThrownBy(() -> LockFixture.get(result)).hasCauseInstanceOf(LeaseLostException.class);
+        assertThat(transactions.log).containsExactly("rollback");
     }
 
     @Test
@@ -219,8 +336,18 @@ class LockedAsyncTest {
     }
 
     @Test
-    void cancellation_releases_the_lock_or_leaves_the_queue() throws Exception {
-        Disposable holder = work.flux("flux", Flux.never()).subscribe();
+    void cancellation_ends_an_endless_stream_or_leaves_the_queue() throws Exception {
+        assertCancellationEnds(Flux.interval(Duration.ofMillis(10)).map(String::valueOf));
+    }
+
+    @Test
+    @Tag("long")
+    void cancellation_ends_a_stream_that_emits_nothing() throws Exception {
+        assertCancellationEnds(Flux.never());
+    }
+
+    private static void assertCancellationEnds(Flux<String> stream) throws Exception {
+        Disposable holder = work.flux("flux", stream).subscribe();
         locks.awaitQueueSize("flux", 1);
         Disposable waiter = work.flux("flux", Flux.never()).subscribe();
         locks.awaitQueueSize("flux", 2);

@@ -60,7 +60,7 @@ class LockedCallsTest {
             return Mono.just("done");
         }
 
-        @Locked(value = "orders", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP)
+        @Locked(value = "orders", ifHeld = Locked.IfHeld.SKIP)
         public Optional<String> optional() {
             return Optional.of("done");
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,10 @@ class LockedKotlinTest {
                                 List.of(),
                                 "held while collecting",
                                 List.of(true, true),
+                                "nulls",
+                                Arrays.asList(1, null, 2),
+                                "nulls after suspending",
+                                true,
                                 "free after cancellation",
                                 true));
                 assertThat(((Callable<?>) context.getBean(cancellation)).call()).isEqualTo(List.of());
@@ -65,12 +70,21 @@ class LockedKotlinTest {
                                 Optional.empty(),
                                 true));
             }
-            Class<?> unsupported = loader.loadClass("ReturnsDeferred");
-            assertThatThrownBy(() -> locks.context(Map.of(), setup -> {
-                        setup.setClassLoader(loader);
-                        setup.register(unsupported);
-                    }))
+            ThrowingConsumer<String> start = name -> {
+                Class<?> type = loader.loadClass(name);
+                locks.context(Map.of(), setup -> {
+                            setup.setClassLoader(loader);
+                            setup.register(type);
+                        })
+                        .close();
+            };
+            assertThatThrownBy(() -> start.accept("ReturnsDeferred"))
                     .hasMessageContaining("@Locked cannot protect ReturnsDeferred.work");
+            for (String name : List.of("CallsInCoroutine", "CallsAfterSuspending", "CallsByReference")) {
+                assertThatThrownBy(() -> start.accept(name), name)
+                        .hasMessageContainingAll("Orders.ship", "bypasses the proxy");
+            }
+            start.accept("CallsProxy");
         }
     }
 }

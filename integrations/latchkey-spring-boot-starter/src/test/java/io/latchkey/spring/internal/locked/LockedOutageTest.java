@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockUnavailableException;
+import io.latchkey.client.RejectionReason;
 import io.latchkey.spring.LockFixture;
 import io.latchkey.spring.Locked;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,11 @@ class LockedOutageTest {
             return Optional.of("done");
         }
 
+        @Locked(value = "job", waitAtMost = "0s")
+        public Mono<String> reactiveNow() {
+            return Mono.just("done");
+        }
+
         @Locked("free")
         public String free() {
             return "done";
@@ -69,8 +76,9 @@ class LockedOutageTest {
         for (int i = 0; i < 1_000; i++) { // Would take a day each without failing fast.
             assertThatThrownBy(() -> LockFixture.get(
                             CompletableFuture.supplyAsync(jobs::skipping, task -> new Thread(task).start())))
-                    .hasCauseInstanceOf(LatchkeyException.class);
+                    .hasCauseInstanceOf(LockUnavailableException.class);
         }
+        assertThatThrownBy(() -> jobs.reactiveNow().block()).isInstanceOf(LockUnavailableException.class);
         assertThat(waiting).isNotDone();
         assertThat(reactive).isNotDone();
         locks.server.heal();
@@ -105,8 +113,40 @@ class LockedOutageTest {
         locks.server.addUser("orders", "correct-password", "service");
         Map<String, Object> wrong = Map.of("latchkey.user", "orders", "latchkey.password", "wrong-password");
         try (var context = locks.context(wrong, Jobs.class)) {
-            assertThatThrownBy(() -> LockFixture.get(inBackground(context.getBean(Jobs.class)::waiting)))
-                    .hasCauseInstanceOf(LatchkeyException.class);
+            assertRejected(context.getBean(Jobs.class)::waiting);
+        }
+    }
+
+    private static void assertRejected(ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOfSatisfying(LockUnavailableException.class, failure -> {
+            assertThat(failure.rejection()).contains(RejectionReason.AUTHENTICATION_FAILED);
+            assertThat(failure)
+                    .hasMessageContaining("authentication failed")
+                    .message()
+                    .doesNotContain("reachable", "timed out");
+        });
+    }
+
+    @Test
+    void credentials_that_stay_rejected_are_not_reported_as_an_outage() {
+        locks.server.addUser("orders", "correct-password", "service");
+        Map<String, Object> user = Map.of(
+                "latchkey.user", "orders", "latchkey.password", "correct-password", "latchkey.request-timeout", "1s");
+        try (var context = locks.context(user, Jobs.class)) {
+            Jobs jobs = context.getBean(Jobs.class);
+            jobs.waiting();
+            LockClient client = context.getBean(LockClient.class);
+            locks.server.addUser("orders", "another-password", "service");
+            LockFixture.until(
+                    "the rejection has lasted",
+                    () -> client.disconnectedFor().toSeconds() >= 1
+                            && client.disconnectCause()
+                                    .flatMap(LatchkeyException::rejection)
+                                    .isPresent());
+            assertRejected(jobs::skipping);
+            assertRejected(() -> jobs.reactiveNow().block());
+            assertRejected(jobs::waiting);
+            assertRejected(() -> client.lock("job").tryAcquire());
         }
     }
 

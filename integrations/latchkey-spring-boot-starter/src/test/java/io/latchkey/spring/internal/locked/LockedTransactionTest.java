@@ -27,6 +27,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
@@ -72,13 +74,25 @@ class LockedTransactionTest {
             body.run();
         }
 
-        @Locked(value = "stock", ifLost = Locked.IfLost.FAIL)
+        @Locked("stock")
         @Transactional
         public void strictTransaction(Runnable body) {
             body.run();
         }
 
-        @Locked(value = "stock", ifLost = Locked.IfLost.FAIL)
+        @Transactional
+        @Locked("stock")
+        public void inOtherOrder(Runnable body) {
+            body.run();
+        }
+
+        @Transactional
+        @Locked(value = "stock", ifLost = Locked.IfLost.WARN)
+        public void lenient(Runnable body) {
+            body.run();
+        }
+
+        @Locked("stock")
         public void strict(Runnable body) {
             body.run();
         }
@@ -149,6 +163,22 @@ class LockedTransactionTest {
     void lock_loss_rolls_back_the_methods_own_transaction() {
         assertThatThrownBy(() -> stock.strictTransaction(LockedTransactionTest::bookAndLoseTheLock))
                 .isInstanceOf(LeaseLostException.class);
+        assertThatThrownBy(() -> stock.inOtherOrder(LockedTransactionTest::bookAndLoseTheLock))
+                .isInstanceOf(LeaseLostException.class);
+        assertThat(booked()).isZero();
+    }
+
+    @Test
+    void lock_loss_in_a_callback_before_the_commit_rolls_back() {
+        TransactionSynchronization callback = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                bookAndLoseTheLock();
+            }
+        };
+        assertThatThrownBy(() -> stock.strictTransaction(
+                        () -> TransactionSynchronizationManager.registerSynchronization(callback)))
+                .isInstanceOf(LeaseLostException.class);
         assertThat(booked()).isZero();
     }
 
@@ -172,8 +202,8 @@ class LockedTransactionTest {
     }
 
     @Test
-    void lock_loss_does_not_roll_back_with_the_default_policy() {
-        stock.separately(LockedTransactionTest::bookAndLoseTheLock);
+    void lock_loss_does_not_roll_back_if_the_method_asks_for_a_warning() {
+        stock.lenient(LockedTransactionTest::bookAndLoseTheLock);
         assertThat(booked()).isEqualTo(1);
     }
 }

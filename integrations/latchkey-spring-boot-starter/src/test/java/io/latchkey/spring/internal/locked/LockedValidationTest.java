@@ -208,22 +208,6 @@ class LockedValidationTest {
         public void unresolvedPlaceholder() {}
     }
 
-    static class Skipping {
-        @Locked(value = "a", ifHeld = Locked.IfHeld.SKIP)
-        public void unbounded() {}
-
-        @Locked(value = "a", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP)
-        public void bounded() {}
-    }
-
-    @Test
-    void skip_mode_without_a_wait_limit_logs_a_warning() {
-        assertThat(warnings(() -> locks.context(Map.of(), Skipping.class).close()))
-                .singleElement()
-                .asString()
-                .contains("Skipping.unbounded", "SKIP has no effect without waitAtMost");
-    }
-
     @Test
     void invalid_annotation_attributes_are_logged_and_the_application_starts() {
         List<String> warnings = warnings(() -> {
@@ -237,42 +221,6 @@ class LockedValidationTest {
         assertThat(warnings).hasSize(6);
         assertThat(String.join("\n", warnings))
                 .contains("malformedName", "\"soon\"", "write #{#id}", "#typo", "@missing", "${undefined}");
-    }
-
-    static class CallsItself {
-        private final CallsItself proxy;
-
-        CallsItself(@Lazy CallsItself proxy) {
-            this.proxy = proxy;
-        }
-
-        @Locked("a")
-        public void work() {}
-
-        public void direct() {
-            work();
-        }
-
-        public Runnable inLambda() {
-            return () -> work();
-        }
-
-        public void throughProxy() {
-            proxy.work();
-        }
-
-        @Locked("a")
-        public void underTheSameLock() {
-            work();
-        }
-    }
-
-    @Test
-    void a_self_invocation_that_bypasses_the_lock_is_logged() {
-        List<String> warnings =
-                warnings(() -> locks.context(Map.of(), CallsItself.class).close());
-        assertThat(warnings).hasSize(2);
-        assertThat(String.join("\n", warnings)).contains("from CallsItself.direct", "from CallsItself.inLambda");
     }
 
     static class Names {
