@@ -5,12 +5,14 @@ import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.client.session.NetworkLoop;
+import io.latchkey.protocol.ClientVariables;
 import io.latchkey.protocol.ScopeName;
 import io.latchkey.protocol.ZPath;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels the labels of this instance, such as its zone
  * @param snapshotDir the directory for local configuration snapshots, or null to disable them
  * @param failoverFile a file whose values override published configuration, or null for none
- * @param cipher decrypts values that start with {@code {cipher}}, or null to leave them encrypted
+ * @param cipher decrypts values that start with {@code {cipher}}, or null to refuse them
  */
 public record ClientOptions(
         ConnectString servers,
@@ -97,6 +99,8 @@ public record ClientOptions(
 
     /** Builder for {@link ClientOptions}. Not thread-safe. */
     public static final class Builder {
+        private static final List<String> VARIABLES =
+                List.of("LATCHKEY_SCOPE", "LATCHKEY_SNAPSHOT_DIR", "LATCHKEY_TOKEN", "LATCHKEY_TOKEN_FILE");
         private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
         private static final Duration SESSION_MIN = Duration.ofMillis(100);
         private static final Duration SESSION_MAX = Duration.ofHours(1);
@@ -221,7 +225,8 @@ public record ClientOptions(
         /**
          * Stores a snapshot of each view in this directory, so that the application can start with its last known
          * values while no server is reachable; see {@link ConfigView#snapshotTime}. Processes can share the directory
-         * only if they use the same cluster. Values are stored as published, so restrict access to the files.
+         * only if they use the same cluster. Values are stored as published, so restrict access to the files. Default:
+         * {@code LATCHKEY_SNAPSHOT_DIR} in the {@link #environment}, or none.
          *
          * <p>Only {@link ConfigClient#connect(ClientOptions)} and its asynchronous form can start from snapshots. A
          * {@link LockClient} always requires a server to connect.
@@ -244,7 +249,7 @@ public record ClientOptions(
         /**
          * Sets the cipher for values that start with {@code {cipher}}, including values inside documents. Decrypted
          * values are never logged or stored in snapshots, and {@link ConfigView#getBytes} returns the ciphertext.
-         * Without a cipher, these values are returned unchanged.
+         * Without a cipher, a view refuses a release with such a value; see {@link ConfigCipher#PASSTHROUGH}.
          */
         public Builder cipher(ConfigCipher cipher) {
             this.cipher = cipher;
@@ -365,8 +370,9 @@ public record ClientOptions(
         /**
          * Sets the variables in which a client without credentials looks for {@code LATCHKEY_TOKEN}, then {@code
          * LATCHKEY_TOKEN_FILE}. They do not apply with a client certificate, a custom TLS context or the standard
-         * ZooKeeper protocol. {@code LATCHKEY_SCOPE} is the default {@link #scope} of any client. Pass an empty map to
-         * ignore all of them. Default: the environment of the process.
+         * ZooKeeper protocol. {@code LATCHKEY_SCOPE} is the default {@link #scope} of any client, and {@code
+         * LATCHKEY_SNAPSHOT_DIR} the default {@link #snapshotDir}. Pass an empty map to ignore all of them.
+         * Default: the environment of the process.
          */
         public Builder environment(Map<String, String> variables) {
             this.environment = Map.copyOf(variables);
@@ -388,9 +394,12 @@ public record ClientOptions(
         /**
          * Builds the options.
          *
-         * @throws IllegalArgumentException if a variable of the {@link #environment} applies and is unusable
+         * @throws IllegalArgumentException if a variable of the {@link #environment} applies and is unusable, or is
+         *     misspelled
          */
         public ClientOptions build() {
+            ClientVariables.rejectMisspelled(environment.keySet(), VARIABLES);
+            String snapshots = environment.getOrDefault("LATCHKEY_SNAPSHOT_DIR", "");
             String chosen = scope != null ? scope : ScopeName.require(environment.getOrDefault("LATCHKEY_SCOPE", ""));
             String suffix = chosen.isEmpty() ? "" : "/" + chosen;
             return new ClientOptions(
@@ -412,7 +421,7 @@ public record ClientOptions(
                             : SignIn.fromEnvironment(environment),
                     application,
                     labels,
-                    snapshotDir,
+                    snapshotDir != null || snapshots.isBlank() ? snapshotDir : Path.of(snapshots),
                     failoverFile,
                     cipher);
         }

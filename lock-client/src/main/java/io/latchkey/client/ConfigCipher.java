@@ -6,6 +6,15 @@ package io.latchkey.client;
  */
 @FunctionalInterface
 public interface ConfigCipher {
+    /** Leaves values encrypted, for an application that decrypts them itself or does not use them. */
+    ConfigCipher PASSTHROUGH = encrypted -> AesCipher.PREFIX + encrypted;
+
+    /** Rejects every encrypted value. This is what a client without a cipher does. */
+    ConfigCipher NO_KEY = _ -> {
+        throw new IllegalArgumentException(
+                "no encryption key is configured; configure one, or enable cipher passthrough to receive the ciphertext");
+    };
+
     /**
      * Returns the plaintext. Called on the client's event loop, so it must not block.
      *

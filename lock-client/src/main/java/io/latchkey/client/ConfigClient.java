@@ -7,6 +7,7 @@ import io.latchkey.client.internal.session.RequestedFeatures;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.watch.TreeWatches;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -54,8 +55,20 @@ public final class ConfigClient implements AutoCloseable {
      *     snapshot
      */
     public static ConfigClient connect(ClientOptions options) {
-        SharedClientState core = SharedClientState.open(options, RequestedFeatures.EXTENDED, hasSnapshots(options));
-        return new ConfigClient(core, new TreeWatches(core), true);
+        try {
+            SharedClientState core = SharedClientState.open(options, RequestedFeatures.EXTENDED, hasSnapshots(options));
+            return new ConfigClient(core, new TreeWatches(core), true);
+        } catch (ConnectTimeoutException e) {
+            throw withAdvice(e, options);
+        }
+    }
+
+    private static ConnectTimeoutException withAdvice(ConnectTimeoutException failure, ClientOptions options) {
+        return options.snapshotDir() != null
+                ? failure
+                : new ConnectTimeoutException(
+                        failure.getMessage()
+                                + "; to restart with the last values during an outage, set LATCHKEY_SNAPSHOT_DIR to a persistent directory");
     }
 
     /**
@@ -66,6 +79,8 @@ public final class ConfigClient implements AutoCloseable {
      */
     public static CompletionStage<ConfigClient> connectAsync(ClientOptions options) {
         return SharedClientState.openAsync(options, RequestedFeatures.EXTENDED, hasSnapshots(options), 0)
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(
+                        failure instanceof ConnectTimeoutException timeout ? withAdvice(timeout, options) : failure))
                 .thenApply(core -> new ConfigClient(core, new TreeWatches(core), true));
     }
 

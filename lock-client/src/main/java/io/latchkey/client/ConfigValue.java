@@ -29,8 +29,8 @@ public interface ConfigValue<T extends @Nullable Object> {
     String key();
 
     /**
-     * Returns the current value, or the fallback if the key does not exist. If a published value cannot be converted,
-     * the failure is logged once and the last valid value is returned.
+     * Returns the current value, or the fallback if the key does not exist. A release that cannot be converted is
+     * refused, so this method never throws.
      */
     T get();
 

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>While the client is disconnected, the view returns the last known values and {@link #state} is {@link
  * State#STALE}. After reconnecting it catches up and notifies listeners of the changes that it missed.
  *
+ * <p>The view always has one whole release. If a new value cannot be decrypted, or a getter, handle or record that the
+ * application has used cannot convert it, the view keeps all previous values and reports the changes as refused. They
+ * arrive together once no published value is unusable. These checks run on the client's event loop, so record
+ * constructors and factory methods must not block.
+ *
  * <p>Only a deletion or a restored backup removes a key. If the client may no longer read one of the view's keys, or
  * the cluster has lost it, the view keeps all values and is stale; see {@link #staleCause}.
  *
@@ -64,6 +69,7 @@ public interface ConfigView extends AutoCloseable {
      * @return this view
      * @throws ServiceUnavailableException if the wait times out or the client is closed. A missing read permission
      *     fails the first call immediately; further calls wait for it to be granted
+     * @throws ConfigFormatException if a value is unusable, such as an encrypted one without a cipher
      * @throws InterruptedException if the thread is interrupted
      */
     ConfigView ready(Duration atMost) throws InterruptedException;
@@ -80,7 +86,7 @@ public interface ConfigView extends AutoCloseable {
 
     /**
      * Returns a key's value, or empty if the key does not exist. The value is decoded as UTF-8, or as UTF-16 if it
-     * starts with a byte order mark.
+     * starts with a byte order mark. A single line loses the line breaks at its end.
      *
      * @throws ConfigFormatException if the value is not text
      */
@@ -106,13 +112,13 @@ public interface ConfigView extends AutoCloseable {
     Set<String> keys();
 
     /**
-     * Returns a key's value converted to {@code type}. For a handle that keeps the last valid value, use {@link
-     * #value(String, Class, Object)}.
+     * Returns a key's value converted to {@code type}. From then on, the view refuses a release in which the key
+     * cannot be converted to that type.
      *
      * @param type String, Integer, Long, Double, Boolean, Duration, {@link ByteSize}, Path, URI, an enum, or a class
      *     with a static {@code of}, {@code valueOf} or {@code parse} method that accepts text, such as LocalDate
      * @param fallback the result if the key does not exist; may be null
-     * @throws ConfigFormatException if the value is invalid, unless the view has {@link ViewOptions#withLastGood}
+     * @throws ConfigFormatException if the value is invalid when it is first read, unless the view has {@link ViewOptions#withLastGood}
      */
     <T extends @Nullable Object> T get(String key, Class<T> type, T fallback);
 
@@ -171,8 +177,9 @@ public interface ConfigView extends AutoCloseable {
     <E> List<E> getList(String key, Class<E> type, List<E> fallback);
 
     /**
-     * Returns a live handle to a key's value, converted like {@link #get(String, Class, Object)}. If an invalid value
-     * is published, the handle keeps the last valid value and the key is reported as refused.
+     * Returns a live handle to a key's value, converted like {@link #get(String, Class, Object)}.
+     *
+     * @throws ConfigFormatException if the current value is invalid
      */
     <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback);
 
@@ -189,6 +196,7 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param key a key ending in {@code .properties}, {@code .yaml}, {@code .yml} or {@code .json}; YAML and JSON
      *     require {@code org.yaml:snakeyaml}
+     * @throws ConfigFormatException if the current value cannot be parsed
      * @throws IllegalArgumentException if the key has another extension
      * @throws IllegalStateException if SnakeYAML is required and not on the class path
      */
@@ -214,8 +222,8 @@ public interface ConfigView extends AutoCloseable {
      * <p>In key names, {@code .} and {@code /} separate levels. Case, {@code -} and {@code _} are ignored: {@code
      * maxSize} matches {@code max-size}, {@code max_size} and {@code maxSize}, but not {@code max.size}.
      *
-     * <p>If new values cannot be bound, the handle keeps the last valid record. The failure is logged once, without the
-     * values, and the key is reported as refused.
+     * <p>If new values cannot be bound, or the constructor throws, the view refuses the release. The failure is logged
+     * once, without the values.
      *
      * @param prefix for example {@code pool}, or the empty string for all keys of the view
      * @throws ConfigFormatException if the current values cannot be bound
@@ -227,7 +235,7 @@ public interface ConfigView extends AutoCloseable {
      * Reports that the application rejects the current value of a key and continues with another value. Non-blocking.
      *
      * <p>The report lasts until the value changes, or until {@link #accept}, {@link #markUnconfirmed} or {@link
-     * #markUnread} replaces it. Values that cannot be converted, and changes for which a listener throws, are reported
+     * #markUnread} replaces it. Until then, the local snapshot keeps the previous release. Values that cannot be converted, and changes for which a listener throws, are reported
      * automatically.
      *
      * @param reason shown to publishers, so it must not contain the value

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options that control how a {@link ConfigView} resolves values. Start with {@link #defaults}. Immutable.
  *
- * @param lastGood whether getters return the last valid value instead of throwing; see {@link #withLastGood}
+ * @param lastGood whether the first read of an invalid value returns the fallback instead of throwing; see {@link #withLastGood}
  * @param placeholders whether references to other keys are resolved; see {@link #withPlaceholders}
  * @param cipher decrypts values, or null to use the client's cipher; see {@link #withCipher}
  */
@@ -14,7 +14,7 @@ public record ViewOptions(
     private static final ViewOptions DEFAULTS = new ViewOptions(false, false, null);
 
     /**
-     * Returns the options of {@link ConfigClient#view(String)}: getters throw on invalid values, placeholders are not
+     * Returns the options of {@link ConfigClient#view(String)}: the first read of an invalid value throws, placeholders are not
      * resolved, and the client's cipher is used.
      */
     public static ViewOptions defaults() {
@@ -22,9 +22,9 @@ public record ViewOptions(
     }
 
     /**
-     * Returns a copy whose getters do not throw on an invalid value. They return the last valid value that this process
-     * has seen, or the fallback if there is none. The invalid value is logged once, without its content, and reported
-     * to the servers as refused.
+     * Returns a copy whose getters and handles return their fallback if a value is already invalid when it is first read.
+     * The value is logged once, without its content, and reported to the servers as refused. After a successful read,
+     * every view keeps its last valid values.
      */
     public ViewOptions withLastGood() {
         return new ViewOptions(true, placeholders, cipher);
@@ -37,7 +37,7 @@ public record ViewOptions(
      * <p>A backslash escapes a placeholder: {@code \${user}} yields {@code ${user}}. Directly before a placeholder, two
      * backslashes yield one: {@code DOMAIN\\${user}} yields {@code DOMAIN\admin}. Other backslashes are unchanged.
      *
-     * <p>Reading a value throws {@link ConfigFormatException} if a placeholder has neither a key nor a default, or if
+     * <p>The first read of a value throws {@link ConfigFormatException} if a placeholder has neither a key nor a default, or if
      * the references form a cycle.
      */
     public ViewOptions withPlaceholders() {

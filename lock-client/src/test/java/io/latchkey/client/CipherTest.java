@@ -72,6 +72,11 @@ class CipherTest {
                     .isEqualTo(SECRET);
             ConfigValue<Login> login = view.bind("db", Login.class);
             assertThat(login.get()).isEqualTo(new Login(SECRET));
+            Path snapshot = dir.resolve("config%2Fapp.snapshot");
+            until("the snapshot is saved", () -> Files.exists(snapshot));
+            assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1))
+                    .doesNotContain(SECRET)
+                    .contains("{cipher}");
             for (String key : new String[] {"db.password", "url"}) {
                 assertThatThrownBy(() -> view.getInt(key, 0))
                         .hasMessage("key app/" + key + ": the value is not a 32-bit integer");
@@ -86,11 +91,6 @@ class CipherTest {
                     () -> view.refused().getOrDefault("db.password", "").contains("a different key"));
             assertThat(login.get()).isEqualTo(new Login(SECRET));
             assertThat(log.messages()).noneMatch(line -> line.contains(SECRET));
-            Path snapshot = dir.resolve("config%2Fapp.snapshot");
-            until("the snapshot is saved", () -> Files.exists(snapshot));
-            assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1))
-                    .doesNotContain(SECRET)
-                    .contains("{cipher}");
         }
     }
 
@@ -100,7 +100,6 @@ class CipherTest {
         AesCipher cipher = AesCipher.of(KEY);
         String secret = "*x7${tiger42}q";
         try (StockServer server = new StockServer(data, 2000);
-                LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.LiveDocument"));
                 ConfigClient client = ConfigClient.connect(server.address())) {
             get(client.publish("app/db.password", cipher.encrypt(secret)));
             get(client.publish("app/url", "user:${db.password}"));
@@ -115,22 +114,11 @@ class CipherTest {
                             .at("password", String.class, "")
                             .get())
                     .isEqualTo(secret);
-            assertThat(view.value("unquoted.yaml")
-                            .at("password", String.class, "")
-                            .get())
-                    .isEmpty();
+            assertThatThrownBy(() -> view.value("unquoted.yaml"))
+                    .hasMessageContaining("cannot be parsed")
+                    .hasMessageNotContaining("tiger");
             assertThat(view.refused()).containsOnlyKeys("unquoted.yaml");
-            assertThat(view.refused().toString() + log.messages() + view.entry("url"))
-                    .doesNotContain("tiger");
-        }
-    }
-
-    @Test
-    void encrypted_value_is_returned_verbatim_without_a_cipher(@TempDir Path data) throws Exception {
-        try (StockServer server = new StockServer(data, 2000);
-                ConfigClient client = ConfigClient.connect(server.address())) {
-            get(client.publish("app/password", "{cipher}abc"));
-            assertThat(client.view("app").ready(Waiting.BOUND).get("password")).contains("{cipher}abc");
+            assertThat(view.refused().toString() + view.entry("url")).doesNotContain("tiger");
         }
     }
 }

@@ -16,6 +16,7 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -175,7 +176,7 @@ class ConfigTest {
     }
 
     @Test
-    void last_good_view_returns_the_last_valid_value_instead_of_throwing() throws Exception {
+    void last_good_view_returns_the_fallback_if_the_first_value_is_invalid() throws Exception {
         get(client.publish("safe/max", "30"));
         get(client.publish("safe/ports", "x"));
         ConfigView view =
@@ -184,19 +185,10 @@ class ConfigTest {
         view.onChange(changes::add);
         assertThat(view.getInt("max", 20)).isEqualTo(30);
         get(client.publish("safe/max", "40")); // this value is never read
-        get(client.publish("safe/max", "many"));
-        get(client.publish("safe/max", "more"));
         assertThat(take(changes).after()).isEqualTo("40");
-        assertThat(take(changes).after()).isEqualTo("many");
-        assertThat(take(changes).after()).isEqualTo("more");
-        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
-            assertThat(view.getInt("max", 20)).isEqualTo(40);
-            assertThat(view.getInt("max", 20)).isEqualTo(40);
-            assertThat(log.messages())
-                    .containsExactly(
-                            "key max of ConfigView[safe, LIVE]: the value cannot be converted to Integer; keeping the"
-                                    + " last valid value");
-        }
+        get(client.publish("safe/max", "many"));
+        until("the value is refused", () -> view.refused().containsKey("max"));
+        assertThat(view.getInt("max", 20)).isEqualTo(40);
         assertThat(view.getList("ports", Integer.class, List.of(80)))
                 .as("no valid value was ever published")
                 .containsExactly(80);
@@ -248,12 +240,12 @@ class ConfigTest {
         until("both values are rejected", () -> view.refused().keySet().equals(Set.of("host", "url")));
         assertThat(view.refused().get("url")).endsWith("url -> host -> url");
         assertThat(url.get()).isEqualTo("http://a:81");
-        assertThatThrownBy(() -> view.get("url"))
-                .isInstanceOf(ConfigFormatException.class)
-                .hasMessageContainingAll("filled/url", "circular");
-
+        assertThat(view.get("url")).contains("http://a:81");
         get(client.remove("filled/host"));
-        until("only url is still rejected", () -> view.refused().keySet().equals(Set.of("url")));
+        until(
+                "the deletion is held back",
+                () -> view.refused().get("url").contains("host")
+                        && !view.refused().get("url").contains("->"));
         get(client.publish("filled/host", "b"));
         assertThat(take(received)).isEqualTo("http://b:81");
         assertThat(view.refused()).isEmpty();
@@ -325,13 +317,12 @@ class ConfigTest {
         BlockingQueue<String> received = new LinkedBlockingQueue<>();
         timeout.onChange((before, now) -> received.add(before + " -> " + now));
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
-        get(client.publish("live/timeout", "soon"));
-        until(
-                "the invalid value is delivered",
-                () -> view.getString("timeout", "").equals("soon"));
         try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
+            get(client.publish("live/timeout", "soon"));
+            until(
+                    "the refusal is logged",
+                    () -> log.messages().stream().anyMatch(line -> line.contains("timeout=cannot be converted")));
             assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
-            assertThat(log.messages()).allMatch(line -> line.contains("key timeout of ConfigView[live"));
             assertThat(log.messages()).as("a value may be a secret").noneMatch(line -> line.contains("soon"));
         }
         get(client.publish("live/timeout", "3s"));
@@ -367,5 +358,23 @@ class ConfigTest {
         assertThatThrownBy(() -> client.publish("a/../b", "x")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.publish("a/b", "x".repeat(1_000_001))).hasMessageContaining("1000001 bytes");
         assertThatThrownBy(() -> client.view("")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void misspelled_variable_is_an_error_and_other_variables_are_not() {
+        Map.of("SCOP", "SCOPE", "SOCPE", "SCOPE", "TOKENFILE", "TOKEN_FILE", "SNAPSHOTS_DIR", "SNAPSHOT_DIR")
+                .forEach((typed, right) -> assertThatThrownBy(() -> ClientOptions.builder("localhost")
+                                .environment(Map.of("LATCHKEY_" + typed, "x"))
+                                .build())
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("rename it to LATCHKEY_" + right + ","));
+        for (String other :
+                List.of("SERVER", "SERVERS", "PORT", "SERVICE_HOST", "DATA_DIR", "LOGIN_FILE", "STAGED", "HOME", "")) {
+            assertThat(ClientOptions.builder("localhost")
+                            .environment(Map.of("LATCHKEY_" + other, "x"))
+                            .build()
+                            .lockRoot())
+                    .isEqualTo("/locks");
+        }
     }
 }

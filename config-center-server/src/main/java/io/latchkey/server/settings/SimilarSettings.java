@@ -1,5 +1,6 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.protocol.EditDistance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -109,7 +110,7 @@ public final class SimilarSettings {
         int allowed = Math.clamp(name.length() / LETTERS_PER_TYPO, typed.startsWith(name) ? 1 : 0, TYPOS_MAX);
         int typos = Math.abs(typed.length() - name.length()) > allowed
                 ? Integer.MAX_VALUE
-                : NameSuggester.distance(typed, name);
+                : EditDistance.between(typed, name);
         return typos > allowed ? 0 : 1 + TYPOS_MAX - typos;
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * After any sequence of valid and invalid releases, a view that has received all of them has the same values as a newly
- * opened view, or reports the keys that it rejects.
+ * opened view. If a new view cannot start, it has the values of the last release with which one could.
  */
 @LatchkeyTest
 @Tag("e2e")
@@ -48,8 +48,9 @@ class HistoryIndependenceTest {
     private static final class BoundValues {
         private final ConfigView view;
         private final List<ConfigValue<?>> values = new ArrayList<>();
+        private List<Object> lastUsable;
 
-        /** @throws ConfigFormatException if the values do not form a valid record */
+        /** @throws ConfigFormatException if a value is unusable */
         BoundValues(ConfigView view) {
             this.view = view;
             values.add(view.value("limit", Integer.class, 3));
@@ -58,6 +59,8 @@ class HistoryIndependenceTest {
             values.add(view.value("app.yaml").at("db.max", int.class, 4));
             values.add(view.value("app.yaml").at("db.min", int.class, 5));
             values.add(view.bind("pool", Pool.class));
+            values.add(view.value("tick", String.class, ""));
+            lastUsable = now();
         }
 
         List<Object> now() {
@@ -80,8 +83,8 @@ class HistoryIndependenceTest {
             Map<String, String> published = new TreeMap<>();
             BoundValues longLived = new BoundValues(open(service, namespace));
             for (int i = 0; i < RELEASES; i++) {
-                long zxid = release(admin, namespace, published, random, i);
-                Waiting.until("the view has caught up", () -> longLived.view.zxid() >= zxid);
+                release(admin, namespace, published, random, i);
+
                 compare("seed " + seed + ", release " + i + ", " + published, longLived, other, namespace);
             }
             longLived.view.close();
@@ -122,19 +125,16 @@ class HistoryIndependenceTest {
 
     private static void compare(String when, BoundValues longLived, ConfigClient other, String namespace)
             throws Exception {
-        longLived.now();
+
         try (ConfigView view = open(other, namespace)) {
-            BoundValues fresh = new BoundValues(view);
-            if (view.refused().isEmpty()) {
-                assertThat(longLived.view.refused()).as(when).isEmpty();
-                assertThat(longLived.now()).as(when).isEqualTo(fresh.now());
-            } else {
-                assertThat(longLived.view.refused().keySet())
-                        .as(when)
-                        .isEqualTo(view.refused().keySet());
-            }
-        } catch (ConfigFormatException e) { // the values do not form a valid record
-            assertThat(longLived.view.refused()).as(when).isNotEmpty();
+            longLived.lastUsable = new BoundValues(view).now();
+            Waiting.until(
+                    when,
+                    () -> longLived.view.zxid() >= view.zxid()
+                            && longLived.view.refused().isEmpty());
+        } catch (ConfigFormatException _) {
+            Waiting.until(when, () -> longLived.view.refused().containsKey("tick"));
         }
+        assertThat(longLived.now()).as(when).isEqualTo(longLived.lastUsable);
     }
 }

@@ -75,7 +75,9 @@ class KeyReadsTest {
                     .put("absent/n9999", "")
                     .put("absent/n10000", "8x")
                     .publish());
-            await(server, "absent/delivery", "refused", "n0", "n9999");
+            await(server, "absent/delivery", "refused", "n0", "n10000", "n9999");
+            assertThat(view.refused().get("n9999")).startsWith("cannot be converted");
+            assertThat(view.refused().get("n10000")).startsWith("held back");
         }
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -21,13 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts text to scalar values. Thread-safe. */
 public final class ScalarConverter {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})\\s*(ms|s|m|h|d)");
+    private static final Pattern DURATION = Pattern.compile("\\s*(\\d{1,15})\\s*(ms|s|m|h|d)\\s*");
+    private static final Pattern ISO_DURATION = Pattern.compile("(?i)\\s*(P[0-9DTHM]*(\\d(\\.\\d{1,9})?S)?)\\s*");
+    private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d+)\\s*");
+    private static final Pattern NUMBER = Pattern.compile("\\s*([+-]?(\\d++\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?)\\s*");
+    private static final Pattern BOOLEAN = Pattern.compile("(?i)\\s*(true|false)\\s*");
+
     private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.of(
             String.class, text -> text,
-            Integer.class, text -> Integer.valueOf(text.strip()),
-            Long.class, text -> Long.valueOf(text.strip()),
-            Double.class, text -> Double.valueOf(text.strip()),
-            Boolean.class, ScalarConverter::parseBoolean,
+            Integer.class, text -> Integer.valueOf(match(INTEGER, text)),
+            Long.class, text -> Long.valueOf(match(INTEGER, text)),
+            Double.class, ScalarConverter::parseDouble,
+            Boolean.class, text -> Boolean.valueOf(match(BOOLEAN, text)),
             Duration.class, ScalarConverter::parseDuration,
             ByteSize.class, ByteSize::of,
             Path.class, text -> Path.of(text.strip()),
@@ -128,18 +132,27 @@ public final class ScalarConverter {
                 && method.getParameterTypes()[0] != Object.class;
     }
 
-    private static Object parseBoolean(String text) {
-        return switch (text.strip().toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("must be true or false");
-        };
+    /** Returns the first group. The JDK's parsers accept more than the clients in other languages do. */
+    private static String match(Pattern form, String text) {
+        Matcher matcher = form.matcher(text);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("must match " + form);
+        }
+        return matcher.group(1);
+    }
+
+    private static Object parseDouble(String text) {
+        double number = Double.parseDouble(match(NUMBER, text));
+        if (Double.isInfinite(number)) {
+            throw new IllegalArgumentException("must be finite");
+        }
+        return number;
     }
 
     private static Object parseDuration(String text) {
-        Matcher simple = DURATION.matcher(text.strip());
+        Matcher simple = DURATION.matcher(text);
         if (!simple.matches()) {
-            return Duration.parse(text.strip());
+            return Duration.parse(match(ISO_DURATION, text));
         }
         long amount = Long.parseLong(simple.group(1));
         return switch (simple.group(2)) {

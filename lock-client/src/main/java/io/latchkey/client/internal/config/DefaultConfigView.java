@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,7 +45,7 @@ public final class DefaultConfigView implements ConfigView {
     private final SharedClientState core;
     private final KeyPath prefix;
     private final Map<String, String> overrides;
-    private final @Nullable ConfigCipher cipher;
+    private final ConfigCipher cipher;
     private final @Nullable SnapshotPersister snapshots;
     private final KeyCache cache;
     private final Staleness staleness;
@@ -67,16 +68,19 @@ public final class DefaultConfigView implements ConfigView {
         this.prefix = prefix;
         Path failover = core.options().failoverFile();
         this.overrides = failover == null ? Map.of() : FailoverFile.read(failover, prefix.key());
-        this.cipher = options.cipher() == null ? core.options().cipher() : options.cipher();
+        ConfigCipher configured = options.cipher() == null ? core.options().cipher() : options.cipher();
+        this.cipher = Objects.requireNonNullElse(configured, ConfigCipher.NO_KEY);
         this.layers = new ValueResolver(overrides, cipher, options.placeholders());
-        this.store = new LocalKeyTable(layers, this::onChanges, this::persistSnapshot);
+        this.store = new LocalKeyTable(layers, this::onChanges, this::persistSnapshot, this::onHeld);
+        this.report = new DeliveryReport(store, layers, overrides.keySet(), this::onReportChanged);
+        this.listeners = new ViewListeners(
+                this, core, store, report, configured != null, this::acknowledge, this::reviewSnapshot);
         Path dir = core.options().snapshotDir();
-        this.snapshots = dir == null ? null : new SnapshotPersister(core, dir, prefix, store);
+        this.snapshots = dir == null ? null : new SnapshotPersister(core, dir, prefix, store, report, listeners);
         this.staleness = new Staleness(core.session(), prefix, store, snapshots);
         this.initialLoad = new InitialLoad(core, prefix, store, staleness, snapshots);
-        this.report = new DeliveryReport(store, layers, overrides.keySet(), this::onReportChanged);
         this.reader = new ValueReader(this, store, report, options.lastGood());
-        this.listeners = new ViewListeners(this, core, store, report, cipher != null, this::acknowledge);
+
         this.cache = new KeyCache(
                 core, trees, prefix, store, staleness, report::entries, listeners::complete, report::reportUnhealthy);
     }
@@ -144,6 +148,20 @@ public final class DefaultConfigView implements ConfigView {
 
     private void onReportChanged() {
         core.onLoop(cache::rejectionsChanged);
+        reviewSnapshot();
+    }
+
+    private void onHeld(Map<String, String> faults) {
+        if (!faults.isEmpty()) {
+            LOG.warn("{} applies no changes until these values are corrected: {}", prefix.key(), faults);
+        }
+        onReportChanged();
+    }
+
+    private void reviewSnapshot() {
+        if (snapshots != null) {
+            core.onLoop(snapshots::review);
+        }
     }
 
     private void acknowledge(long zxid) {
@@ -261,7 +279,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback) {
-        reader.requireType(key, type);
+        store.checks.require(key, type, true);
         reader.recordRead(key);
         LiveValue<T> value = new LiveValue<>(this, key, type, fallback);
         value.get();
@@ -271,17 +289,13 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public ConfigDocument value(String key) {
         reader.recordRead(key);
-        return documents.computeIfAbsent(key, name -> new LiveDocument(this, name, cipher));
+        return documents.computeIfAbsent(key, _ -> store.checks.add(() -> new LiveDocument(this, store, key, cipher)));
     }
 
     @Override
     public <T> ConfigValue<T> bind(String below, Class<T> type) {
-        LiveRecord<?> record = records.computeIfAbsent(new Binding(below, type), binding -> {
-            LiveRecord<T> created = new LiveRecord<>(this, store, below, type);
-            onChange(new EagerRefresh(created::get));
-            created.get();
-            return created;
-        });
+        LiveRecord<?> record = records.computeIfAbsent(
+                new Binding(below, type), _ -> store.checks.add(() -> new LiveRecord<>(this, store, below, type)));
         @SuppressWarnings("unchecked") // It has the type that it was created for.
         ConfigValue<T> typed = (ConfigValue<T>) record;
         return typed;
@@ -295,19 +309,6 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public Registration onChange(ConfigListener listener, Executor executor) {
         return listeners.add(listener, executor);
-    }
-
-    /** Evaluates a live value eagerly, so that the servers learn whether it is usable. */
-    record EagerRefresh(Runnable refresh) implements ConfigListener {
-        @Override
-        public void onReady(ConfigView view) {
-            refresh.run();
-        }
-
-        @Override
-        public void onChange(ConfigChange change) {
-            refresh.run();
-        }
     }
 
     @Override

@@ -177,13 +177,28 @@ final class DeliveryReport {
         Map<String, UnusedReason> refused = unused();
         refused.forEach(
                 (key, reason) -> entries.add(new DeliveryRemark(key, versionOf(key), kindOf(reason), reason.text())));
-        entries.sort(Comparator.comparing(DeliveryRemark::kind));
+        entries.sort(Comparator.comparing(DeliveryRemark::kind).thenComparing(entry -> isWaiting(entry.key())));
         entries.addAll(notes(DeliveryRemark.Kind.UNCONFIRMED, unconfirmedReasons()));
         entries.sort(newestFirst);
         notes(DeliveryRemark.Kind.UNREAD, unreadReasons(refused.keySet())).stream()
                 .sorted(newestFirst)
                 .forEach(entries::add);
         return entries.stream().limit(REFUSED_MAX).toList();
+    }
+
+    private boolean isWaiting(String key) {
+        LocalKeyTable.Held held = store.held().get(key);
+        return held != null && !held.unusable();
+    }
+
+    /** Returns the visible, published keys that the application has refused since they arrived. */
+    Set<String> refusedAfterArrival() {
+        Map<String, UnusedReason> reasons = rejections.reasons();
+        reasons.entrySet()
+                .removeIf(entry -> entry.getValue().kind() != WhyUnused.REFUSED
+                        || store.grayVersions.containsKey(entry.getKey())
+                        || overridden.contains(entry.getKey()));
+        return reasons.keySet();
     }
 
     private Map<String, String> unconfirmedReasons() {
@@ -211,6 +226,7 @@ final class DeliveryReport {
 
     private List<DeliveryRemark> notes(DeliveryRemark.Kind kind, Map<String, String> reasons) {
         List<DeliveryRemark> notes = new ArrayList<>();
+        store.held().keySet().forEach(reasons::remove);
         reasons.forEach((key, text) -> notes.add(new DeliveryRemark(key, versionOf(key), kind, text)));
         return notes;
     }
@@ -224,11 +240,19 @@ final class DeliveryReport {
     }
 
     private int versionOf(String key) {
+        LocalKeyTable.Held held = store.held().get(key);
+        if (held != null) {
+            return held.version();
+        }
         StoredValue value = published(key);
         return value == null ? store.grayVersions.getOrDefault(key, LocalKeyTable.ABSENT) : value.version;
     }
 
     private long zxidOf(String key) {
+        LocalKeyTable.Held held = store.held().get(key);
+        if (held != null) {
+            return held.zxid();
+        }
         StoredValue value = published(key);
         return value == null ? deletions.getOrDefault(key, 0L) : value.zxid;
     }
@@ -241,6 +265,7 @@ final class DeliveryReport {
                 reasons.put(key, WhyUnused.REFUSED.because(report.reason()));
             }
         });
+        store.held().forEach((key, held) -> reasons.put(key, WhyUnused.REFUSED.because(held.reason())));
         reasons.keySet().removeIf(key -> overridden.contains(key) && versionOf(key) == LocalKeyTable.ABSENT);
         return reasons;
     }

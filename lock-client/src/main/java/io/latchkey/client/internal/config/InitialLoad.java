@@ -1,12 +1,15 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.StaleCause;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -71,7 +74,7 @@ final class InitialLoad {
     /** Returns false if the wait timed out, and no local snapshot can replace the values. */
     private boolean awaitOnce(Duration atMost) throws InterruptedException {
         CompletableFuture<Void> waited =
-                denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
+                denialReported ? outcome() : outcome().acceptEither(staleness.firstDenial(), nothing -> {});
         try {
             waited.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException _) {
@@ -81,9 +84,14 @@ final class InitialLoad {
             if (staleness.isWithheld() || !loadSnapshot()) {
                 return false;
             }
-            core.await(store.ready.copy());
+            core.await(outcome());
         }
         return true;
+    }
+
+    /** Completes when the initial load is usable or has been refused. */
+    private CompletableFuture<Void> outcome() {
+        return store.ready.acceptEither(store.refused, nothing -> {});
     }
 
     /** See {@link ConfigView#ready} and {@link ConfigView#readyUnlessStalled}. */
@@ -94,10 +102,17 @@ final class InitialLoad {
             long before = progress;
             progress = core.session().pushProgress();
             if (!extendOnProgress || progress == before || staleness.isWithheld()) {
-                throw new ServiceUnavailableException("configuration " + prefix.key() + " could not be read within "
+                String message = "configuration " + prefix.key() + " could not be read within "
                         + atMost.toMillis() + " ms; last error: "
-                        + staleness.cause().map(StaleCause::message).orElseGet(core.session()::lastError));
+                        + staleness.cause().map(StaleCause::message).orElseGet(core.session()::lastError);
+                boolean unreachable = core.session().state() == ConnectionState.CONNECTING
+                        && !core.session().isAuthRejected();
+                throw unreachable ? new ConnectTimeoutException(message) : new ServiceUnavailableException(message);
             }
+        }
+        Map<String, String> faults = store.faults();
+        if (store.refused.isDone() && !store.ready.isDone() && !faults.isEmpty()) {
+            throw new ConfigFormatException("configuration " + prefix.key() + " has unusable values: " + faults);
         }
         Optional<StaleCause> denial = staleness.cause();
         if (denial.isPresent() && !store.ready.isDone()) {

@@ -61,6 +61,9 @@ final class ListenerDispatcher {
         /** Called at each marker, which counts as processed once the result completes. */
         CompletionStage<?> checkHealth();
 
+        /** Called when the listener has processed all changes. */
+        void idle();
+
         /** Called when {@link #processedZxid} has changed, on any thread. */
         void processedZxid();
     }
@@ -77,6 +80,10 @@ final class ListenerDispatcher {
 
     void add(ConfigChange change) {
         backlog.add(change);
+    }
+
+    boolean isIdle() {
+        return backlog.unprocessed.get() == 0;
     }
 
     /** Signals the initial load. */
@@ -126,6 +133,9 @@ final class ListenerDispatcher {
             failed(change, e);
         } finally {
             currentChange = null;
+            if (backlog.unprocessed.decrementAndGet() == 0) {
+                outcome.idle();
+            }
         }
     }
 
@@ -171,13 +181,21 @@ final class ListenerDispatcher {
         private final SerialTaskRunner<ConfigChange> changes;
         private int coalesceThreshold = UNCOALESCED_MAX;
 
+        /** The changes that are queued or running, without progress markers. The consumer counts them down. */
+        private final AtomicInteger unprocessed = new AtomicInteger();
+
         /** Calls the listener on the executor, one call at a time. */
         Backlog(Executor executor, Consumer<ConfigChange> listener) {
             changes = new SerialTaskRunner<>(executor, listener, this::coalesce);
         }
 
         void add(ConfigChange change) {
+            unprocessed.addAndGet(weight(change));
             changes.add(change);
+        }
+
+        private static int weight(ConfigChange change) {
+            return change.key().equals(MARK) ? 0 : 1;
         }
 
         /** Coalesces the changes of each key at the position of its newest change. */
@@ -195,6 +213,9 @@ final class ListenerDispatcher {
                             new ConfigChange(change.key(), before, change.after(), change.version(), change.zxid()));
                 }
             }
+            unprocessed.addAndGet(
+                    folded.values().stream().mapToInt(Backlog::weight).sum()
+                            - waiting.stream().mapToInt(Backlog::weight).sum());
             waiting.clear();
             waiting.addAll(folded.values());
             // Coalescing again only pays off after about as many new changes.

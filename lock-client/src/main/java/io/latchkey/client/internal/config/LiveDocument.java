@@ -8,42 +8,40 @@ import io.latchkey.client.internal.binding.DocumentParser;
 import io.latchkey.client.internal.binding.PropertyTree;
 import io.latchkey.client.internal.binding.RecordBinder;
 import io.latchkey.client.internal.binding.ValueConversionException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A key whose value is a document, reparsed when it changes. Thread-safe. */
-final class LiveDocument implements ConfigDocument {
-    private static final Logger LOG = LoggerFactory.getLogger(LiveDocument.class);
-
+final class LiveDocument implements ConfigDocument, ReleaseChecks.Binding {
     private final DefaultConfigView view;
+    private final LocalKeyTable store;
     private final String key;
     private final DocumentParser form;
-    private final @Nullable ConfigCipher cipher;
+    private final ConfigCipher cipher;
     private final Map<EntryKey, DocumentEntry<?>> parts = new ConcurrentHashMap<>();
-    /** Held while parsing or binding, so that an error is reported only once. */
-    private final ReentrantLock parseLock = new ReentrantLock();
 
-    private volatile ParsedDocument last = new ParsedDocument(null, new PropertyTree(""));
+    /** Guarded by the lock of the checks. */
+    private PropertyTree tree = new PropertyTree("");
 
     private record EntryKey(
             String path, Class<?> type, @Nullable Object fallback) {}
 
-    /** @param tree the tree of the last valid value */
-    private record ParsedDocument(@Nullable StoredValue stored, PropertyTree tree) {}
-
     /** @throws IllegalArgumentException if the key has no supported file extension */
-    LiveDocument(DefaultConfigView view, String key, @Nullable ConfigCipher cipher) {
+    LiveDocument(DefaultConfigView view, LocalKeyTable store, String key, ConfigCipher cipher) {
         this.cipher = cipher;
         this.view = view;
+        this.store = store;
         this.key = key;
         this.form = DocumentParser.of(key);
-        view.onChange(new DefaultConfigView.EagerRefresh(() -> parts.values().forEach(DocumentEntry::get)));
+        try {
+            tree = read(view.currentValue(key));
+        } catch (ValueConversionException e) {
+            view.reader.refuse(form, key, e);
+        }
     }
 
     @Override
@@ -51,48 +49,38 @@ final class LiveDocument implements ConfigDocument {
         return key;
     }
 
-    private PropertyTree tree() {
-        ParsedDocument seen = last;
-        return seen.stored() == view.currentValue(key) ? seen.tree() : reparse();
+    @Override
+    public boolean dependsOn(String changed) {
+        return key.equals(changed);
     }
 
-    private PropertyTree reparse() {
-        parseLock.lock();
-        try {
-            ParsedDocument seen = last;
-            StoredValue stored = view.currentValue(key);
-            if (seen.stored() != stored) {
-                last = new ParsedDocument(stored, read(stored, seen.tree()));
-            }
-            return last.tree();
-        } finally {
-            parseLock.unlock();
+    @Override
+    public Runnable prepare(List<LocalKeyTable.Update> changes) throws ValueConversionException {
+        PropertyTree next = read(changes.getFirst().value());
+        List<Runnable> updates = new ArrayList<>();
+        for (DocumentEntry<?> part : parts.values()) {
+            updates.add(part.prepare(next));
         }
+        return () -> {
+            tree = next;
+            updates.forEach(Runnable::run);
+        };
     }
 
-    private PropertyTree read(@Nullable StoredValue stored, PropertyTree lastGood) {
+    private PropertyTree read(@Nullable StoredValue stored) throws ValueConversionException {
         if (stored == null) {
-            view.report.rejections.accept(this, key);
             return new PropertyTree("");
         }
         String text = stored.text;
-        try {
-            if (text == null) {
-                throw new ValueConversionException("", stored.fault == null ? "is not valid UTF-8" : stored.fault);
-            }
-            PropertyTree tree = parse(text, stored.secret);
-            if (cipher != null) {
-                tree.decrypt(cipher);
-            }
-            if (stored.secret) {
-                tree.forEachText((name, leaf) -> leaf.markSecret());
-            }
-            view.report.rejections.accept(this, key);
-            return tree;
-        } catch (ValueConversionException e) {
-            reject(this, e);
-            return lastGood;
+        if (text == null) {
+            throw new ValueConversionException("", stored.fault == null ? "is not valid UTF-8" : stored.fault);
         }
+        PropertyTree parsed = parse(text, stored.secret);
+        parsed.decrypt(cipher);
+        if (stored.secret) {
+            parsed.forEachText((name, leaf) -> leaf.markSecret());
+        }
+        return parsed;
     }
 
     /** @param secret whether the text contains a secret, since error messages quote parts of it */
@@ -104,34 +92,35 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    private void reject(Object consumer, ValueConversionException reason) {
-        LOG.warn("{} of {}: {}; keeping the last valid value", key, view, reason.getMessage());
-        view.report.refuse(consumer, key, reason.getMessage());
-    }
-
     @Override
+    @SuppressWarnings("unchecked") // It has the type that it was created for.
     public <T extends @Nullable Object> ConfigValue<T> at(String path, Class<T> type, T fallback) {
-        @SuppressWarnings("unchecked") // It has the type that it was created for.
-        ConfigValue<T> part = (ConfigValue<T>) parts.computeIfAbsent(
-                new EntryKey(path, type, fallback), place -> new DocumentEntry<>(path, type, fallback));
-        part.get(); // Evaluate now, so that an unusable value is reported to the servers.
-        return part;
+        EntryKey place = new EntryKey(path, type, fallback);
+        DocumentEntry<?> known = parts.get(place);
+        return (ConfigValue<T>)
+                (known != null
+                        ? known
+                        : store.checks.exclusively(
+                                () -> parts.computeIfAbsent(place, _ -> new DocumentEntry<>(path, type, fallback))));
     }
 
     /** The live value at one path in the document. */
     private final class DocumentEntry<T extends @Nullable Object> implements ConfigValue<T> {
         private final String path;
-        private final List<String> levels;
         private final Class<T> type;
         private final T fallback;
-        private volatile BoundValue<T> bound;
+        private volatile T value;
 
         DocumentEntry(String path, Class<T> type, T fallback) {
             this.path = path;
-            this.levels = PropertyTree.levels(path);
             this.type = type;
             this.fallback = fallback;
-            this.bound = new BoundValue<>(null, fallback);
+            this.value = fallback;
+            try {
+                prepare(tree).run();
+            } catch (ValueConversionException e) {
+                view.reader.refuse(List.of(path, type), key, e);
+            }
         }
 
         @Override
@@ -141,37 +130,18 @@ final class LiveDocument implements ConfigDocument {
 
         @Override
         public T get() {
-            BoundValue<T> before = bound;
-            return before.tree() == tree() ? before.value() : rebind();
-        }
-
-        private T rebind() {
-            parseLock.lock();
-            try {
-                PropertyTree tree = tree();
-                if (bound.tree() != tree) {
-                    bound = new BoundValue<>(tree, bind(tree, bound.value()));
-                }
-                return bound.value();
-            } finally {
-                parseLock.unlock();
-            }
+            store.awaitChange();
+            return value;
         }
 
         @SuppressWarnings("unchecked") // int.class yields an Integer.
-        private T bind(PropertyTree tree, T lastGood) {
-            try {
-                PropertyTree found = tree;
-                for (String level : levels) {
-                    found = found == null ? null : found.find(level);
-                }
-                T value = found == null ? fallback : (T) RecordBinder.bind(type, found, path);
-                view.report.rejections.accept(this, key);
-                return value;
-            } catch (ValueConversionException e) {
-                reject(this, e);
-                return lastGood;
+        Runnable prepare(PropertyTree document) throws ValueConversionException {
+            PropertyTree found = document;
+            for (String level : PropertyTree.levels(path)) {
+                found = found == null ? null : found.find(level);
             }
+            T bound = found == null ? fallback : (T) RecordBinder.bind(type, found, path);
+            return () -> value = bound;
         }
 
         @Override
@@ -179,8 +149,4 @@ final class LiveDocument implements ConfigDocument {
             return view.onChange(new ValueListener<>(view.report.rejections, this, key::equals, listener));
         }
     }
-
-    /** @param tree the tree that was last bound, successfully or not */
-    private record BoundValue<T extends @Nullable Object>(
-            @Nullable PropertyTree tree, T value) {}
 }

@@ -38,11 +38,11 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
         if (seen.stored() == stored) {
             return seen.value();
         }
-        view.report.reads.add(key, stored, KeyReads.Kind.PLAIN);
-        Conversion<T> now = new Conversion<>(
-                stored, stored == null ? fallback : view.reader.convertOrLastGood(key, stored, type, fallback));
-        last = now;
-        return now.value();
+        T value = view.reader.read(key, type, fallback);
+        if (view.currentValue(key) == stored) { // Otherwise the read may have seen a later value.
+            last = new Conversion<>(stored, value);
+        }
+        return value;
     }
 
     @Override

@@ -7,12 +7,17 @@ import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The local copy of the keys under one path. Any thread may read, but only the event loop writes. Readers that use
  * {@link #readConsistently} see multi-key changes atomically.
+ *
+ * <p>The visible values always form one whole release. While any changed value is unusable, all changes are held back.
  */
 final class LocalKeyTable {
     /** The version of a key that does not exist. */
@@ -32,6 +39,27 @@ final class LocalKeyTable {
     private final ValueResolver layers;
     private final Consumer<List<ConfigChange>> changes;
     private final Runnable onUpdated;
+    private final Consumer<SortedMap<String, String>> onHeld;
+    final ReleaseChecks checks = new ReleaseChecks();
+
+    /** The changes that are not visible yet, in commit order. */
+    private Map<String, Update> pending = new LinkedHashMap<>();
+
+    private volatile Map<String, Held> held = Map.of();
+    private volatile SortedMap<String, String> faults = Collections.emptySortedMap();
+
+    /** Completes on the event loop if the initial load is unusable. A later release can still complete {@link #ready}. */
+    final CompletableFuture<Void> refused = new CompletableFuture<>();
+
+    /** Whether the initial load is complete, but unusable. */
+    private boolean awaitingRelease;
+
+    private long newestZxid;
+
+    /** The values at the last {@link #checkpoint} of the keys that have changed since, or null before the first one. */
+    private @Nullable Map<String, Optional<StoredValue>> replaced;
+
+    private boolean showsGray;
     final Map<String, StoredValue> entries = new ConcurrentHashMap<>();
     /** The version of each key that a gray release sets or deletes. */
     final Map<String, Integer> grayVersions = new ConcurrentHashMap<>();
@@ -54,8 +82,14 @@ final class LocalKeyTable {
      * @param layers transform the published values into the visible ones
      * @param changes receives each atomic set of changes, on the event loop
      * @param onUpdated called on the event loop when the copy is complete and worth persisting
+     * @param onHeld called on the event loop when {@link #held} changes, with the reasons if they are new
      */
-    LocalKeyTable(ValueResolver layers, Consumer<List<ConfigChange>> changes, Runnable onUpdated) {
+    LocalKeyTable(
+            ValueResolver layers,
+            Consumer<List<ConfigChange>> changes,
+            Runnable onUpdated,
+            Consumer<SortedMap<String, String>> onHeld) {
+        this.onHeld = onHeld;
         this.layers = layers;
         this.changes = changes;
         this.onUpdated = onUpdated;
@@ -72,6 +106,29 @@ final class LocalKeyTable {
         }
     }
 
+    /**
+     * A change that is held back.
+     *
+     * @param unusable false if it only waits for another key
+     */
+    record Held(int version, long zxid, String reason, boolean unusable) {}
+
+    /** Returns the changes that are held back, by key. */
+    Map<String, Held> held() {
+        return held;
+    }
+
+    /** Returns the reason for each unusable key. */
+    SortedMap<String, String> faults() {
+        return faults;
+    }
+
+    /** Returns the value as last received, even if it is held back. */
+    private @Nullable StoredValue latest(String key) {
+        Update update = pending.get(key);
+        return update == null ? entries.get(key) : update.value();
+    }
+
     private static boolean isGray(int version) {
         return version < ABSENT;
     }
@@ -79,6 +136,7 @@ final class LocalKeyTable {
     /** Returns the keys that have a value or a gray deletion. */
     Set<String> knownKeys() {
         Set<String> keys = new LinkedHashSet<>(entries.keySet());
+        keys.addAll(pending.keySet());
         keys.addAll(grayVersions.keySet());
         return keys;
     }
@@ -95,21 +153,24 @@ final class LocalKeyTable {
 
     /** Returns the keys of the copy and of its snapshot file, except the given ones, with the zxids of their values. */
     NavigableMap<String, Long> heldExcept(Set<String> keys) {
-        NavigableMap<String, Long> held = new TreeMap<>(savedKeys);
-        layers.published(entries).forEach((key, value) -> held.put(key, value.zxid));
-        keys.forEach(held::remove);
-        return held;
+        NavigableMap<String, Long> known = new TreeMap<>(savedKeys);
+        layers.published(entries).forEach((key, value) -> known.put(key, value.zxid));
+        pending.forEach((key, update) -> known.compute(key, (_, _) -> update.value() == null ? null : update.zxid()));
+        keys.forEach(known::remove);
+        return known;
     }
 
-    /** Returns a stamp that changes whenever values change. */
-    long stamp() {
-        return stamp.get();
+    /** Waits for a change in progress, so that a reader who has seen part of a release also sees the rest. */
+    void awaitChange() {
+        while (stamp.get() % 2 != 0) {
+            Thread.onSpinWait();
+        }
     }
 
     /**
      * Runs a reader against a consistent state of the values. It may be invoked more than once.
      *
-     * @param reader receives the {@link #stamp} of that state
+     * @param reader receives a stamp that identifies that state
      */
     <T> T readConsistently(LongFunction<T> reader) {
         while (true) {
@@ -138,6 +199,11 @@ final class LocalKeyTable {
     }
 
     void markLive() {
+        awaitingRelease = !ready.isDone() && !pending.isEmpty();
+        if (awaitingRelease) {
+            refused.complete(null);
+            return;
+        }
         snapshotTime = null; // First, so that no thread sees a live view with a snapshot time.
         state = ConfigView.State.LIVE;
         updated |= !savedKeys.isEmpty(); // All of them may have been deleted.
@@ -164,14 +230,19 @@ final class LocalKeyTable {
      * which earlier versions stored, are skipped.
      */
     boolean load(ConfigSnapshotFile.Contents saved) {
-        if (ready.isDone()) {
+        if (ready.isDone() || awaitingRelease) {
             return false;
         }
         apply(saved.keys().stream()
-                .filter(key -> !entries.containsKey(key.name()) && !isGray(key.version()))
+                .filter(key -> latest(key.name()) == null && !isGray(key.version()))
                 .map(key -> new Update(key.name(), StoredValue.of(key.value(), key.version(), key.zxid()), key.zxid()))
                 .toList());
         zxid = 0; // The cluster may have been restored since then.
+        newestZxid = 0;
+        if (!pending.isEmpty()) {
+            refused.complete(null);
+            return false;
+        }
         if (!isClosed()) {
             state = ConfigView.State.STALE;
             snapshotTime = saved.written();
@@ -180,10 +251,22 @@ final class LocalKeyTable {
         return true;
     }
 
-    /** Returns the keys as last published, except those that a gray release hides. */
+    /** Records the visible values for {@link #published}. Returns whether a gray release contributes to them. */
+    boolean checkpoint() {
+        replaced = new HashMap<>();
+        return showsGray;
+    }
+
+    boolean hasChangedSinceCheckpoint(String key) {
+        return replaced == null || replaced.containsKey(key);
+    }
+
+    /** Returns the keys of the last {@link #checkpoint} as they were published, except those that a gray release hides. */
     List<SnapshotEntry> published() {
+        Map<String, StoredValue> values = new HashMap<>(entries);
+        Objects.requireNonNull(replaced).forEach((key, before) -> values.compute(key, (_, _) -> before.orElse(null)));
         List<SnapshotEntry> keys = new ArrayList<>();
-        layers.published(entries)
+        layers.published(values)
                 .forEach((key, value) -> keys.add(new SnapshotEntry(key, value.version, value.zxid, value.toBytes())));
         keys.removeIf(key -> isGray(key.version()));
         return keys;
@@ -220,49 +303,78 @@ final class LocalKeyTable {
                 grayVersions.remove(update.key());
             }
         }
-        List<Update> updates = layers.resolve(published, entries);
+
         updated |= !published.isEmpty();
-        if (updates.isEmpty()) {
-            notifyUpdated();
-            return;
-        }
-        List<ConfigChange> changed = new ArrayList<>(updates.size());
-        stamp.incrementAndGet();
-        try {
-            for (Update update : updates) {
-                ConfigChange change = apply(update);
-                if (change != null) {
-                    changed.add(change);
-                }
-            }
-        } finally {
-            stamp.incrementAndGet();
-        }
-        long newest = updates.stream().mapToLong(Update::zxid).max().orElse(0);
-        if (newest > zxid) {
-            zxid = newest;
-        }
+        layers.resolve(published, this::latest).forEach(this::stage);
+        List<Update> release = List.copyOf(pending.values());
+        List<ConfigChange> changed = new ArrayList<>(release.size());
+        hold(checks.check(release, entries, bindings -> commit(release, bindings, changed)));
         if (ready.isDone() && !changed.isEmpty()) {
             changes.accept(changed);
+        }
+        if (awaitingRelease) {
+            markLive();
         }
         notifyUpdated();
     }
 
-    /** Returns null if the value is unchanged. */
-    private @Nullable ConfigChange apply(Update update) {
+    private void stage(Update update) {
+        newestZxid = Math.max(newestZxid, update.zxid());
+        pending.remove(update.key());
         StoredValue value = update.value();
-        if (value == null) {
-            StoredValue before = entries.remove(update.key());
-            return before == null ? null : new ConfigChange(update.key(), before.text, null, ABSENT, update.zxid());
-        }
         StoredValue present = entries.get(update.key());
-        if (present != null && ready.isDone()) {
-            value.supersede(present);
+        if (value != null && present != null && present.hasSameContent(value)) {
+            show(update); // Only its version is new.
+            showsGray |= isGray(value.version);
+        } else if (value != null || present != null) {
+            pending.put(update.key(), update);
         }
-        StoredValue before = entries.put(update.key(), value);
-        return before != null && before.hasSameContent(value)
-                ? null
-                : new ConfigChange(
-                        update.key(), before == null ? null : before.text, value.text, value.version, value.zxid);
+    }
+
+    private void commit(List<Update> release, List<Runnable> bindings, List<ConfigChange> changed) {
+        stamp.incrementAndGet();
+        try {
+            release.forEach(update -> changed.add(show(update)));
+            bindings.forEach(Runnable::run);
+        } finally {
+            stamp.incrementAndGet();
+        }
+        zxid = newestZxid;
+        showsGray = !grayVersions.isEmpty();
+        pending = new LinkedHashMap<>(); // Clearing would take time in proportion to the first load.
+    }
+
+    private ConfigChange show(Update update) {
+        StoredValue value = update.value();
+        StoredValue before = value == null ? entries.remove(update.key()) : entries.put(update.key(), value);
+        if (replaced != null) {
+            // A key that has come and gone is forgotten, which bounds the map.
+            replaced.compute(
+                    update.key(),
+                    (_, known) -> known == null
+                            ? Optional.ofNullable(before)
+                            : known.isEmpty() && value == null ? null : known);
+        }
+        String previous = before == null ? null : before.text;
+        return value == null
+                ? new ConfigChange(update.key(), previous, null, ABSENT, update.zxid())
+                : new ConfigChange(update.key(), previous, value.text, value.version, value.zxid);
+    }
+
+    private void hold(SortedMap<String, String> unusable) {
+        Map<String, Held> now = new HashMap<>();
+        pending.forEach((key, update) -> now.put(
+                key,
+                new Held(
+                        update.version(),
+                        update.zxid(),
+                        unusable.getOrDefault(key, "held back because '" + unusable.firstKey() + "' is unusable"),
+                        unusable.containsKey(key))));
+        if (!now.equals(held)) {
+            held = now;
+            SortedMap<String, String> before = faults;
+            faults = unusable;
+            onHeld.accept(unusable.equals(before) ? Collections.emptySortedMap() : unusable);
+        }
     }
 }

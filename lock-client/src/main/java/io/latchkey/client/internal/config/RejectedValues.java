@@ -5,7 +5,6 @@ import io.latchkey.client.WhyUnused;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -75,14 +74,9 @@ final class RejectedValues {
 
     /** Clears all rejections of the source. */
     void acceptAll(Object consumer) {
-        acceptAllExcept(consumer, Set.of());
-    }
-
-    /** Clears the source's rejections of all keys except the given ones. */
-    void acceptAllExcept(Object consumer, Set<String> refused) {
         boolean isNew = false;
         for (String key : byKey.keySet()) {
-            isNew |= !refused.contains(key) && remove(consumer, key, any -> true);
+            isNew |= remove(consumer, key, any -> true);
         }
         if (isNew) {
             onChange.run();

@@ -9,17 +9,23 @@ import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes a view's keys to a file after changes, at most once per second and when it closes, and reads them when no server responds.
- * The file never contains gray values, because a rollback could not reach it. Confined to the event loop, except for {@link #read}.
+ * The file never contains gray values, because a rollback could not reach it. For the same reason, it takes only
+ * values that the application has not refused. Confined to the event loop, except for {@link #read}.
  */
 final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPersister.class);
@@ -29,6 +35,21 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     private final ConfigSnapshotFile file;
     private final KeyPath prefix;
     private final LocalKeyTable store;
+    private final DeliveryReport report;
+    private final ViewListeners listeners;
+
+    /** The contents of the file, or null if there is none. */
+    private @Nullable List<SnapshotEntry> current;
+
+    /** What {@link #current} has replaced, to which a late refusal returns. */
+    private @Nullable List<SnapshotEntry> previous;
+
+    private Set<String> refused = Set.of();
+
+    /** Whether the visible values differ from the checkpoint, which has the last ones that the application accepted. */
+    private boolean unreviewed;
+
+    private boolean grayCheckpoint;
     private boolean busy;
     private boolean due;
     private boolean failing;
@@ -36,23 +57,87 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     /** Completes when all writes so far have ended. They run in order, so that the last change wins. */
     private CompletableFuture<Void> writes = CompletableFuture.completedFuture(null);
 
-    SnapshotPersister(SharedClientState core, Path dir, KeyPath prefix, LocalKeyTable store) {
+    SnapshotPersister(
+            SharedClientState core,
+            Path dir,
+            KeyPath prefix,
+            LocalKeyTable store,
+            DeliveryReport report,
+            ViewListeners listeners) {
+        this.report = report;
+        this.listeners = listeners;
         this.core = core;
         this.file = new ConfigSnapshotFile(dir, prefix.path());
         this.prefix = prefix;
         this.store = store;
+        ConfigSnapshotFile.Contents saved = read();
+        this.current = saved == null ? null : saved.keys();
+        this.previous = current;
     }
 
     Path file() {
         return file.file();
     }
 
-    /** Signals that the keys differ from those last written. */
+    /** Signals that the keys have changed. */
     void changed() {
-        due = true;
-        if (!busy) {
+        unreviewed = true;
+        review();
+    }
+
+    /** Writes the keys once the application has accepted them, or withdraws them if it has refused one since. */
+    void review() {
+        updateCheckpoint();
+        if (due && !busy && !store.isClosed() && canRead()) {
             write();
         }
+    }
+
+    private void updateCheckpoint() {
+        boolean idle = listeners.isIdle(); // First, because a listener refuses a value before it becomes idle.
+        Set<String> now = report.refusedAfterArrival();
+        if (now.isEmpty() && idle && unreviewed) {
+            grayCheckpoint = store.checkpoint();
+            unreviewed = false;
+            due = true;
+        } else if (!now.stream().allMatch(store::hasChangedSinceCheckpoint)) {
+            // Typically the first getter of a starting application.
+            unreviewed = true;
+            due = false;
+            if (!now.equals(refused) && hasIntroduced(now)) {
+                List<SnapshotEntry> restored = previous;
+                current = restored;
+                writes = writes.thenRunAsync(() -> write(restored), this::inBackground);
+            }
+        }
+        refused = now;
+    }
+
+    /** The values that a gray release hides come from the servers, so they belong only to the latest release. */
+    private boolean canRead() {
+        return !grayCheckpoint || (!unreviewed && store.held().isEmpty());
+    }
+
+    /** Returns whether the last write has stored the visible value of one of these keys. */
+    private boolean hasIntroduced(Set<String> keys) {
+        Map<String, Long> written = zxids(current, keys);
+        Map<String, Long> before = zxids(previous, keys);
+        return keys.stream().anyMatch(key -> {
+            StoredValue value = store.entries.get(key);
+            return Objects.equals(written.get(key), value == null ? null : value.zxid)
+                    && !Objects.equals(written.get(key), before.get(key));
+        });
+    }
+
+    private static Map<String, Long> zxids(@Nullable List<SnapshotEntry> entries, Set<String> keys) {
+        return Objects.requireNonNullElse(entries, List.<SnapshotEntry>of()).stream()
+                .filter(entry -> keys.contains(entry.name()))
+                .collect(Collectors.toMap(SnapshotEntry::name, SnapshotEntry::zxid, (_, later) -> later));
+    }
+
+    /** Not on the application's executor, whose only thread may be the one that waits in close(). */
+    private void inBackground(Runnable task) {
+        core.callbacks().dispatchTo(Runnable::run, task);
     }
 
     @Override
@@ -61,7 +146,8 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     /** Writes the last change without a pause. The client's close and the process's exit wait for it. */
     @Override
     public CompletableFuture<?> leave(@Nullable String failure) {
-        if (due && (store.grayVersions.isEmpty() || store.state() == ConfigView.State.LIVE)) {
+        updateCheckpoint();
+        if (due && canRead() && (!grayCheckpoint || store.state() == ConfigView.State.LIVE)) {
             leaving = true;
             write();
         }
@@ -73,11 +159,15 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
         due = false;
         List<SnapshotEntry> published = new ArrayList<>(store.published());
         CompletableFuture<?>[] reads = store.grayVersions.keySet().stream()
+                .filter(key -> grayCheckpoint)
                 .map(key -> readPublished(key, published))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture<Boolean> complete = CompletableFuture.allOf(reads).handle((nothing, failure) -> {
             // A key that a stale view fails to find may be lost rather than unpublished.
-            if (failure == null && (reads.length == 0 || leaving || store.state() != ConfigView.State.STALE)) {
+            if (failure == null
+                    && (reads.length == 0 || (canRead() && (leaving || store.state() != ConfigView.State.STALE)))) {
+                previous = current;
+                current = published;
                 return true;
             }
             LOG.debug("keeping the previous snapshot of {}", prefix.key(), failure);
@@ -85,7 +175,6 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
             pause();
             return false;
         });
-        // Not on the application's executor, whose only thread may be the one that waits in close().
         writes = writes.thenAcceptBothAsync(
                 complete,
                 (earlier, usable) -> {
@@ -93,7 +182,7 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
                         write(published);
                     }
                 },
-                task -> core.callbacks().dispatchTo(Runnable::run, task));
+                this::inBackground);
     }
 
     /** Reads the value that a gray release hides, which the servers do not push to this instance. */
@@ -113,9 +202,14 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
         return done;
     }
 
-    private void write(List<SnapshotEntry> now) {
+    /** @param now null to delete the file */
+    private void write(@Nullable List<SnapshotEntry> now) {
         try {
-            file.write(now);
+            if (now == null) {
+                Files.deleteIfExists(file.file());
+            } else {
+                file.write(now);
+            }
             core.onLoop(() -> written(null));
         } catch (IOException e) {
             core.onLoop(() -> written(e));
@@ -140,9 +234,7 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
         }
         var unused = core.loop().after(PAUSE_MILLIS, () -> {
             busy = false;
-            if (due) {
-                write();
-            }
+            review();
         });
     }
 

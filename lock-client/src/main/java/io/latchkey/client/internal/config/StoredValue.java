@@ -8,12 +8,13 @@ import io.latchkey.protocol.StrictText;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a key: UTF-8 text with an optional byte order mark, UTF-16 text with one, or binary data. Caches its
- * last conversion. Thread-safe.
+ * The value of a key: UTF-8 text with an optional byte order mark, UTF-16 text with one, or binary data. A single
+ * line of text loses its final line breaks. Caches its last conversion. Thread-safe.
  */
 final class StoredValue {
     private static final char UNREADABLE = '\uFFFD';
@@ -30,6 +31,9 @@ final class StoredValue {
     /** Whether the text must be omitted from messages. */
     final boolean secret;
 
+    /** Whether the text was decrypted or had placeholders. */
+    private final boolean derived;
+
     final int version;
     final long zxid;
     private final Optional<String> optionalText;
@@ -39,8 +43,10 @@ final class StoredValue {
     /** Spares repeated reads a lookup in {@link KeyReads}. Races only repeat that lookup. */
     KeyReads.@Nullable Kind readAs;
 
+    /** Whether {@link #convertTo} has returned the text. Races are benign here too. */
+    private boolean readAsText;
+
     private volatile boolean reported;
-    private volatile @Nullable StoredValue lastGood;
 
     /**
      * @param value null if the text cannot be converted to the type
@@ -60,27 +66,44 @@ final class StoredValue {
             @Nullable String fault,
             byte @Nullable [] bytes,
             boolean secret,
+            boolean derived,
             int version,
             long zxid) {
-        this.text = text;
+        this.text = text == null ? null : withoutFinalLineBreaks(text);
+        this.derived = derived;
         this.fault = fault;
         this.bytes = bytes;
         this.secret = secret;
         this.version = version;
         this.zxid = zxid;
-        this.optionalText = Optional.ofNullable(text);
+        this.optionalText = Optional.ofNullable(this.text);
+    }
+
+    /** Editors and {@code echo} end a line with a break that is not part of the value. Several lines are unchanged. */
+    private static String withoutFinalLineBreaks(String text) {
+        int end = text.length();
+        while (end > 0 && isLineBreak(text.charAt(end - 1))) {
+            end--;
+        }
+        return end == text.length() || text.chars().limit(end).anyMatch(StoredValue::isLineBreak)
+                ? text
+                : text.substring(0, end);
+    }
+
+    private static boolean isLineBreak(int character) {
+        return character == '\n' || character == '\r';
     }
 
     /** Returns a copy whose visible text differs from the published one. */
     StoredValue withVisibleText(@Nullable String seen, @Nullable String reason, boolean hidden, long newest) {
-        return new StoredValue(seen, reason, toBytes(), hidden, version, newest);
+        return new StoredValue(seen, reason, toBytes(), hidden, true, version, newest);
     }
 
     /** Returns the cached conversion, or null if it was to another type or failed. */
     @Nullable
     Object cachedConversion(Type type) {
         if (type == String.class) {
-            return text;
+            return readAsText ? text : null;
         }
         Converted known = last;
         return known != null && known.type().equals(type) ? known.value() : null;
@@ -89,7 +112,16 @@ final class StoredValue {
     /** Converts the value, or returns null if it is invalid. */
     @Nullable
     Object convertTo(Type type) {
-        return type == String.class ? text : conversion(type).value();
+        if (type == String.class) {
+            readAsText = true;
+            return text;
+        }
+        return conversion(type).value();
+    }
+
+    /** Returns the reason to report if the value cannot be converted. It does not contain the value. */
+    String whyNot(Type type) {
+        return fault != null ? fault : "cannot be converted to " + ScalarConverter.nameOf(type) + factoryReason(type);
     }
 
     /** Returns a suffix for messages that explains why the type's own method rejects the value, or an empty string. */
@@ -125,29 +157,13 @@ final class StoredValue {
         return isNew;
     }
 
-    /** Returns the last usable value before this one, while this one is unusable. */
-    @Nullable
-    StoredValue lastGood() {
-        return lastGood;
-    }
-
-    /** Links this value to the one it replaces, before it is known to be usable. */
-    void supersede(StoredValue before) {
-        StoredValue older = before.lastGood;
-        lastGood = older != null || hasSameContent(before) ? older : before;
-    }
-
-    /** Marks the value as usable. */
-    void accept() {
-        lastGood = null;
-    }
-
     static StoredValue of(byte[] stored, int version, long zxid) {
         String plain = new String(stored, StandardCharsets.UTF_8);
         if (plain.indexOf(UNREADABLE) < 0 && !hasByteOrderMark(stored, UTF_8_MARK, 3)) {
-            return new StoredValue(plain, null, null, false, version, zxid);
+            boolean shortened = withoutFinalLineBreaks(plain).length() < plain.length();
+            return new StoredValue(plain, null, shortened ? stored : null, false, false, version, zxid);
         }
-        return new StoredValue(read(stored), null, stored, false, version, zxid);
+        return new StoredValue(read(stored), null, stored, false, false, version, zxid);
     }
 
     private static @Nullable String read(byte[] stored) {
@@ -170,7 +186,8 @@ final class StoredValue {
     }
 
     boolean hasSameContent(StoredValue other) {
-        return text != null ? text.equals(other.text) : other.text == null && Arrays.equals(bytes, other.bytes);
+        return Objects.equals(text, other.text)
+                && ((text != null && (derived || other.derived)) || Arrays.equals(bytes, other.bytes));
     }
 
     byte[] toBytes() {

@@ -6,6 +6,7 @@ import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.internal.binding.ScalarConverter;
+import io.latchkey.client.internal.binding.ValueConversionException;
 import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,7 @@ final class ValueReader {
     private final ConfigView view;
     private final LocalKeyTable store;
     private final KeyReads reads;
-    private final KeyTypeRegistry keyTypes;
+    private final RejectedValues rejections;
     private final boolean lastGood;
     /** Keys with non-text values, each with the last value that was logged. */
     private final Map<String, Long> omittedKeys = new ConcurrentHashMap<>();
@@ -37,22 +38,21 @@ final class ValueReader {
         this.view = view;
         this.store = store;
         this.reads = report.reads;
-        this.keyTypes = new KeyTypeRegistry(report.rejections);
+        this.rejections = report.rejections;
         this.lastGood = lastGood;
     }
 
-    /** Validates the keys of the initial load. */
+    /** Records the keys of the initial load as unread. */
     void loaded() {
-        store.entries.forEach(keyTypes::changed);
         store.entries.entrySet().stream()
                 .sorted(Comparator.comparingLong(entry -> entry.getValue().zxid))
                 .forEach(entry -> reads.changed(entry.getKey(), entry.getValue()));
     }
 
-    /** Validates changed keys. Must precede their dispatch to listeners. */
+    /** Records changed keys as unread. Must precede their dispatch to listeners. */
     void changed(List<ConfigChange> changes) {
         for (ConfigChange change : changes) {
-            keyTypes.changed(change.key(), store.entries.get(change.key()));
+
             reads.changed(change.key(), store.entries.get(change.key()));
         }
     }
@@ -62,23 +62,45 @@ final class ValueReader {
         reads.add(key, store.entries.get(key), KeyReads.Kind.PLAIN);
     }
 
-    /** From now on, rejects the values of the key that cannot be converted to this type. */
-    void requireType(String key, Type type) {
-        keyTypes.register(key, type);
-    }
-
     Optional<String> get(String key) {
-        StoredValue value = lookUp(key, KeyReads.Kind.WITHOUT_FALLBACK);
-        if (value != null && lastGood && value.text == null) {
-            String before = convertOrLastGood(key, value, String.class, "");
-            return value.lastGood() == null ? Optional.empty() : Optional.of(before);
-        }
-        return value == null ? Optional.empty() : value.requireText(view.prefix(), key);
+        StoredValue value = lookUpText(key, KeyReads.Kind.WITHOUT_FALLBACK);
+        return value == null || (lastGood && value.text == null)
+                ? Optional.empty()
+                : value.requireText(view.prefix(), key);
     }
 
     Optional<ConfigEntry> entry(String key) {
-        return Optional.ofNullable(lookUp(key, KeyReads.Kind.PLAIN))
+        return Optional.ofNullable(lookUpText(key, KeyReads.Kind.PLAIN))
                 .map(value -> value.entry(view.prefix() + "/" + key));
+    }
+
+    /** A binary value is not refused here, because the caller may go on to read its bytes. */
+    private @Nullable StoredValue lookUpText(String key, KeyReads.Kind kind) {
+        StoredValue value = lookUp(key, kind);
+        if (value != null
+                && (value.cachedConversion(String.class) != null || (value.text == null && value.fault == null))) {
+            return value;
+        }
+        value = require(key, String.class, value != null);
+        if (value != null) {
+            convert(key, value, String.class);
+        }
+        return value;
+    }
+
+    /** Requires the type of further values, and then returns the current one, which may have just changed. */
+    private @Nullable StoredValue require(String key, Type type, boolean exists) {
+        store.checks.require(key, type, exists);
+        return store.entries.get(key);
+    }
+
+    /** Converts a value, or reports it as refused and returns null. Only the first read of a key can fail. */
+    private @Nullable Object convert(String key, StoredValue value, Type type) {
+        Object converted = value.convertTo(type);
+        if (converted == null) {
+            rejections.reject(type, key, value, value.whyNot(type));
+        }
+        return converted;
     }
 
     Optional<byte[]> getBytes(String key) {
@@ -94,12 +116,12 @@ final class ValueReader {
 
     Map<String, String> snapshot() {
         reads.readsAll();
+        store.checks.requireAllAsText();
         Map<String, StoredValue> all = store.readConsistently(stamp -> new TreeMap<>(store.entries));
         Map<String, String> values = new TreeMap<>();
         all.forEach((key, value) -> {
-            StoredValue good = value.text == null && lastGood ? value.lastGood() : value;
-            if (good != null && good.text != null) {
-                values.put(key, good.text);
+            if (value.text != null) {
+                values.put(key, value.text);
             } else if (!Objects.equals(omittedKeys.put(key, value.zxid), value.zxid)) {
                 LOG.warn("skipping a key: {}", value.notTextMessage(view.prefix() + "/" + key));
             }
@@ -112,22 +134,36 @@ final class ValueReader {
     @SuppressWarnings("unchecked")
     <T extends @Nullable Object> T read(String key, Type type, T fallback) {
         StoredValue value = lookUp(key, KeyReads.Kind.PLAIN);
-        if (value == null) {
-            keyTypes.registerAbsent(key, type);
-            return fallback;
-        }
-        Object known = value.cachedConversion(type); // Fast path for most reads, without allocation.
+        Object known = value == null ? null : value.cachedConversion(type); // Fast path, without allocation.
         if (known != null) {
             return (T) known;
         }
-        if (lastGood) {
-            return convertOrLastGood(key, value, type, fallback);
+        value = require(key, type, value != null);
+        if (value == null) {
+            return fallback;
         }
-        Object converted = keyTypes.convert(key, value, type);
-        if (converted == null) {
+        Object converted = convert(key, value, type);
+        if (converted != null) {
+            return (T) converted;
+        } else if (!lastGood) {
             throw conversionError(key, value, type);
+        } else if (value.markReported()) {
+            LOG.warn("key {} of {}: the value {}; using the fallback", key, view, value.whyNot(type));
         }
-        return (T) converted;
+        return fallback;
+    }
+
+    /**
+     * Reports that the first use of a document has failed.
+     *
+     * @throws ConfigFormatException unless the application has asked for its fallbacks
+     */
+    void refuse(Object consumer, String key, ValueConversionException reason) {
+        rejections.reject(consumer, key, store.entries.get(key), reason.getMessage());
+        if (!lastGood) {
+            throw new ConfigFormatException("key " + view.prefix() + "/" + key + ": " + reason.getMessage());
+        }
+        LOG.warn("key {} of {}: {}; using the fallback", key, view, reason.getMessage());
     }
 
     private ConfigFormatException conversionError(String key, StoredValue value, Type type) {
@@ -142,28 +178,5 @@ final class ValueReader {
 
     private static String shortened(String text) {
         return text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "...";
-    }
-
-    /**
-     * Returns the converted value, or the last valid one if conversion fails.
-     *
-     * @param otherwise the result if no valid value is known
-     */
-    @SuppressWarnings("unchecked")
-    <T extends @Nullable Object> T convertOrLastGood(String key, StoredValue value, Type type, T otherwise) {
-        Object converted = keyTypes.convert(key, value, type);
-        if (converted != null) {
-            return (T) converted;
-        }
-        if (value.markReported()) {
-            // Omit the value, which may be a secret published by mistake.
-            LOG.warn(
-                    "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
-                    key,
-                    view,
-                    ScalarConverter.nameOf(type) + value.factoryReason(type));
-        }
-        Object before = keyTypes.lastGood(key, value, type);
-        return before == null ? otherwise : (T) before;
     }
 }

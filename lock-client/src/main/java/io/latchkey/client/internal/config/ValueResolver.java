@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ final class ValueResolver {
     /** The published values of the overridden keys. Readable by any thread. */
     private final Map<String, StoredValue> shadowed = new ConcurrentHashMap<>();
 
-    private final @Nullable ConfigCipher cipher;
+    private final ConfigCipher cipher;
     private boolean begun;
     private final boolean placeholders;
     /** Values with placeholders, as published. */
@@ -39,10 +40,9 @@ final class ValueResolver {
 
     /**
      * @param overrides overrides that take precedence over published values
-     * @param cipher decrypts values, or null to leave them encrypted
      * @param placeholders whether to resolve placeholders
      */
-    ValueResolver(Map<String, String> overrides, @Nullable ConfigCipher cipher, boolean placeholders) {
+    ValueResolver(Map<String, String> overrides, ConfigCipher cipher, boolean placeholders) {
         this.overrides = overrides;
         this.cipher = cipher;
         this.placeholders = placeholders;
@@ -51,19 +51,19 @@ final class ValueResolver {
     /**
      * Converts published updates into visible updates.
      *
-     * @param shown the currently visible values
+     * @param shown returns the last result for a key
      */
-    List<LocalKeyTable.Update> resolve(List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+    List<LocalKeyTable.Update> resolve(
+            List<LocalKeyTable.Update> updates, Function<String, @Nullable StoredValue> shown) {
         List<LocalKeyTable.Update> visible = overrides.isEmpty() ? updates : applyOverrides(updates);
-        List<LocalKeyTable.Update> clear =
-                cipher == null ? visible : visible.stream().map(this::decrypt).toList();
+        List<LocalKeyTable.Update> clear = visible.stream().map(this::decrypt).toList();
         return placeholders ? resolvePlaceholders(clear, shown) : clear;
     }
 
     LocalKeyTable.Update decrypt(LocalKeyTable.Update update) {
         StoredValue value = update.value();
         String text = value == null ? null : value.text;
-        if (value == null || text == null || cipher == null || !EncryptedValues.isEncrypted(text)) {
+        if (value == null || text == null || !EncryptedValues.isEncrypted(text)) {
             return update;
         }
         StoredValue clear;
@@ -109,7 +109,7 @@ final class ValueResolver {
     }
 
     private List<LocalKeyTable.Update> resolvePlaceholders(
-            List<LocalKeyTable.Update> updates, Map<String, StoredValue> shown) {
+            List<LocalKeyTable.Update> updates, Function<String, @Nullable StoredValue> shown) {
         Map<String, LocalKeyTable.Update> changed = new HashMap<>();
         long newest = -1;
         for (LocalKeyTable.Update update : updates) {
@@ -133,7 +133,7 @@ final class ValueResolver {
         for (String key : dependentsOf(changed.keySet())) {
             Resolved filled = filler.resolve(key);
             dependencies.put(key, filled.dependencies());
-            all.add(update(key, filled, newest, shown.get(key)));
+            all.add(update(key, filled, newest, shown.apply(key)));
         }
         return all;
     }
@@ -157,11 +157,11 @@ final class ValueResolver {
     }
 
     private @Nullable Source source(
-            String key, Map<String, LocalKeyTable.Update> changed, Map<String, StoredValue> shown) {
+            String key, Map<String, LocalKeyTable.Update> changed, Function<String, @Nullable StoredValue> shown) {
         LocalKeyTable.Update update = changed.get(key);
         StoredValue value = templates.get(key);
         if (value == null) {
-            value = update != null ? update.value() : shown.get(key);
+            value = update != null ? update.value() : shown.apply(key);
         }
         return value == null ? null : new Source(value.text, value.secret);
     }

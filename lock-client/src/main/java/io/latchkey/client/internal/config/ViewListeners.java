@@ -36,6 +36,7 @@ final class ViewListeners {
     private final DeliveryReport report;
     private final boolean decrypts;
     private final LongConsumer acknowledge;
+    private final Runnable onIdle;
     private final List<ListenerDispatcher> listeners = new CopyOnWriteArrayList<>();
     private final SerialExecutor turns;
 
@@ -46,6 +47,7 @@ final class ViewListeners {
     /**
      * @param decrypts whether listeners can receive decrypted values
      * @param acknowledge receives the zxid that all listeners have processed, on the event loop
+     * @param onIdle called on any thread when {@link #isIdle} may have become true
      */
     ViewListeners(
             ConfigView view,
@@ -53,7 +55,9 @@ final class ViewListeners {
             LocalKeyTable store,
             DeliveryReport report,
             boolean decrypts,
-            LongConsumer acknowledge) {
+            LongConsumer acknowledge,
+            Runnable onIdle) {
+        this.onIdle = onIdle;
         this.view = view;
         this.core = core;
         this.store = store;
@@ -92,7 +96,13 @@ final class ViewListeners {
             listeners.remove(added);
             report.rejections.acceptAll(listener);
             acknowledgeProcessed();
+            onIdle.run();
         };
+    }
+
+    /** Returns whether every listener has had its chance to refuse the current values. */
+    boolean isIdle() {
+        return listeners.stream().allMatch(ListenerDispatcher::isIdle);
     }
 
     /** Detects stuck listeners, so that the others stop waiting for them. */
@@ -190,6 +200,11 @@ final class ViewListeners {
                             "a health check failed: " + cause.getClass().getName());
                 }
             });
+        }
+
+        @Override
+        public void idle() {
+            onIdle.run();
         }
 
         @Override

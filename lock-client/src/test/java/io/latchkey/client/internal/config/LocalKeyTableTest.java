@@ -2,6 +2,7 @@ package io.latchkey.client.internal.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.ConfigCipher;
 import io.latchkey.client.internal.config.LocalKeyTable.Update;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -10,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class LocalKeyTableTest {
-    private final LocalKeyTable store =
-            new LocalKeyTable(new ValueResolver(Map.of(), null, false), changes -> {}, () -> {});
+    private final LocalKeyTable store = new LocalKeyTable(
+            new ValueResolver(Map.of(), ConfigCipher.NO_KEY, false), changes -> {}, () -> {}, faults -> {});
 
     private void release(String text, int zxid) {
         store.apply(List.of(update("a", text, zxid), update("b", text, zxid)));

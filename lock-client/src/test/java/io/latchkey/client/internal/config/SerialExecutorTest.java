@@ -87,6 +87,9 @@ class SerialExecutorTest {
     private static final ListenerDispatcher.DispatchCallback NO_OP_CALLBACK =
             new ListenerDispatcher.DispatchCallback() {
                 @Override
+                public void idle() {}
+
+                @Override
                 public void succeeded(ConfigChange on) {}
 
                 @Override
