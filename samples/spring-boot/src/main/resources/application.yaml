@@ -2,7 +2,7 @@ spring:
   application:
     name: orders
   config:
-    import: optional:latchkey:orders
+    import: latchkey:orders
 latchkey:
   scope: dev # Set LATCHKEY_SCOPE in each environment, so that they share no lock or election.
   elections: dispatcher

@@ -19,8 +19,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Adds the {@code latchkey} health indicator if Actuator is on the class path. It is {@code DOWN} while a client in use
- * is disconnected, and its details list stale imports, failed elections and the keys that are not applied.
+ * Adds the {@code latchkey} health indicator if Actuator is on the class path. It is never {@code DOWN}, because an
+ * outage would otherwise remove all instances from their load balancers at once. Its details list the connection
+ * states, stale imports, failed elections and the keys that are not applied.
  * Spring Boot 3 and 4 declare the indicator type in different packages.
  */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
@@ -80,10 +81,10 @@ public class HealthAutoConfiguration {
             return states;
         }
 
-        /** {@code UP} if all are connected, {@code DOWN} if one is not, {@code UNKNOWN} if there are no clients. */
+        /** {@code UP} if all are connected, and otherwise {@code UNKNOWN}, which does not affect the overall status. */
         static String status(Collection<ConnectionState> states) {
             boolean allConnected = states.stream().allMatch(ConnectionState.CONNECTED::equals);
-            return states.isEmpty() ? "UNKNOWN" : allConnected ? "UP" : "DOWN";
+            return allConnected && !states.isEmpty() ? "UP" : "UNKNOWN";
         }
 
         /**

@@ -54,12 +54,13 @@ public record LatchkeyProperties(
     public record Tls(boolean enabled, @Nullable String ca) {}
 
     /**
-     * Keys for values that start with {@code {cipher}}. Without a key, these values stay encrypted.
+     * Keys for values that start with {@code {cipher}}. Without a key, a release with such a value is refused.
      *
      * @param key Base64 keys separated by spaces, or null for none
      * @param keyFile a file with such keys, or null for none
+     * @param passthrough whether to leave the values encrypted, for an application that decrypts them itself
      */
-    public record Cipher(@Nullable String key, @Nullable String keyFile) {
+    public record Cipher(@Nullable String key, @Nullable String keyFile, boolean passthrough) {
         /** Returns a description that omits the key. */
         @Override
         public String toString() {

@@ -144,6 +144,9 @@ class ApplicationTest {
                 run("--spring.config.import=optional:latchkey:late", "--latchkey.connect-timeout=200ms")) {
             Application application = context.getBean(Application.class);
             assertThat(application.greeting()).isEqualTo("hello to all");
+            assertThat(health(context))
+                    .as("an outage does not make the instance DOWN")
+                    .startsWith("UNKNOWN");
             server.start();
             application.nextChange();
             assertThat(application.greeting()).isEqualTo("good evening to all");
@@ -158,7 +161,7 @@ class ApplicationTest {
         try {
             assertThatThrownBy(() -> run("--spring.config.import=latchkey:orders", "--latchkey.connect-timeout=200ms"))
                     .isInstanceOf(ServiceUnavailableException.class)
-                    .hasMessageContaining(server.tlsConnectString());
+                    .hasMessageContainingAll(server.tlsConnectString(), "LATCHKEY_SNAPSHOT_DIR");
         } finally {
             server.start();
         }

@@ -7,6 +7,7 @@ import com.example.Application;
 import com.example.Shipping;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockUnavailableException;
+import io.latchkey.protocol.AccessToken;
 import io.latchkey.test.LatchkeyServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,12 +95,17 @@ class DeniedApplicationTest {
     @ParameterizedTest
     @ValueSource(strings = {PART, NONE})
     void running_application_keeps_its_values_even_through_a_refresh(String rule) throws Exception {
-        try (ConfigurableApplicationContext context = run("optional:latchkey:shop")) {
+        try (ConfigurableApplicationContext context = run("latchkey:shop")) {
             publish("shop/db/user", "shop");
             context.getBean(Application.class).nextChange();
             server.setRole("shop", rule);
             assertKeepsValues(context);
-            context.getBean(ContextRefresher.class).refresh(); // as POST /actuator/refresh does
+            ContextRefresher endpoint = context.getBean(ContextRefresher.class); // POST /actuator/refresh
+            if (rule.equals(NONE)) {
+                assertThatThrownBy(endpoint::refresh).hasMessageContaining("read config:shop");
+            } else {
+                endpoint.refresh();
+            }
             assertKeepsValues(context);
             assertRecovers(context);
         }
@@ -156,15 +162,11 @@ class DeniedApplicationTest {
     }
 
     @Test
-    void limited_role_starts_without_an_optional_import_and_loads_it_once_granted() throws Exception {
-        publish("shop-prod/greeting", "good day");
-        server.setRole("shop", PART);
-        try (ConfigurableApplicationContext context = run("latchkey:shop,optional:latchkey:shop-prod")) {
-            assertThat(context.getEnvironment().getProperty("db.url")).isEqualTo("production");
-            await(() -> ApplicationTest.health(context).contains("stale={shop-prod=permission denied"));
-            server.setRole("shop", PART, "read shop-prod/");
-            await(() -> context.getBean(Application.class).greeting().equals("good day to all"));
-        }
+    void optional_import_does_not_cover_a_denial() {
+        server.setRole("shop", NONE);
+        assertThatThrownBy(() -> run("optional:latchkey:shop")).hasMessageContaining("read config:shop");
+        token = AccessToken.of("abcdefgh", "x".repeat(43)).text();
+        assertThatThrownBy(() -> run("optional:latchkey:shop")).hasMessageContaining("authentication failed");
     }
 
     @Test

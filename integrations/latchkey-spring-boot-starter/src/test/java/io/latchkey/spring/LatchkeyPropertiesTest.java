@@ -102,6 +102,8 @@ class LatchkeyPropertiesTest {
                 "latchkey.scop",
                 "latchkey.token.file",
                 "latchkey.servers[0]",
+                "LATCHKEY_SCOP",
+                "LATCHKEY_SNAPSHOTS_DIR",
                 "LATCHKEY_TLS_AUTHORITY",
                 "LATCHKEY_CIPHER_FILE"
             })
@@ -122,6 +124,10 @@ class LatchkeyPropertiesTest {
                 "LATCHKEY_TLS_CA",
                 "LATCHKEY_CIPHER_KEY_FILE",
                 "LATCHKEY_CIPHER_KEYFILE",
+                "LATCHKEY_SNAPSHOT_DIR",
+                "LATCHKEY_SERVER",
+                "LATCHKEY_ELECTION",
+                "LATCHKEY_ELECTIONS_0",
                 "LATCHKEY_PORT",
                 "LATCHKEY_SERVICE_HOST",
                 "LATCHKEY_TLS_SERVICE_HOST",

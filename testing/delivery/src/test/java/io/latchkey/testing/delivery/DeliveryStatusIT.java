@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +58,10 @@ class DeliveryStatusIT {
 
     private final Map<String, String> published = new HashMap<>();
     private final List<String> history = new ArrayList<>();
+
+    /** The last release without an invalid value, by zone. */
+    private final Map<String, Map<String, String>> usable = new HashMap<>();
+
     private LatchkeyServer server;
     private ClientsPage page;
     /** The zone and the values of the gray release; empty if none is active. */
@@ -299,7 +304,20 @@ class DeliveryStatusIT {
                 .orElse("applied");
     }
 
+    /** Returns whether the key has changed since the last release of this zone in which all values were valid. */
+    private boolean isHeldBack(String zone, String key) {
+        Map<String, String> latest = new HashMap<>(published);
+        latest.putAll(zone.equals(grayZone) ? gray : Map.of());
+        if (latest.values().stream().noneMatch(value -> value.startsWith("many"))) {
+            usable.put(zone, latest);
+        }
+        return !Objects.equals(usable.get(zone).get(key), latest.get(key));
+    }
+
     private String expectedState(RunningInstance instance, Map<String, String> uses, String key) {
+        if (isHeldBack(instance.zone, key)) {
+            return "refused";
+        }
         boolean own = key.equals("greeting")
                 && !instance.greeting.isEmpty(); // the local value overrides nothing if no value is published
         String publishedValue =

@@ -46,7 +46,7 @@ final class LiveRecordTarget<T> implements RefreshTarget {
         T current = handle.settle(committed);
         accepted = committed.equals(proposed) ? committed : accepted;
         proposed = null;
-        round.changesTogether(this::inputs);
+
         try {
             T fresh = inputs(round.since(accepted)).isEmpty()
                     ? current

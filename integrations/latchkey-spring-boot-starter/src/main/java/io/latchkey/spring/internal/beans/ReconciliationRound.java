@@ -29,7 +29,6 @@ public final class ReconciliationRound {
     private final List<Rejection> rejections = new ArrayList<>();
     private final List<Runnable> writes = new ArrayList<>();
     private final List<Runnable> lastWrites = new ArrayList<>();
-    private final List<Rejection.Inputs> groups = new ArrayList<>();
 
     public ReconciliationRound(
             ConfigurableApplicationContext context, ReadTracker reads, BeanObserver observer, TrialBinders binders) {
@@ -92,15 +91,6 @@ public final class ReconciliationRound {
     /** Schedules a write that runs after all others, so that it sees their results. */
     void writeLast(Runnable write) {
         lastWrites.add(write);
-    }
-
-    /** Declares properties whose changes from one release must be applied or rejected together. */
-    void changesTogether(Rejection.Inputs group) {
-        groups.add(group);
-    }
-
-    public List<Rejection.Inputs> groups() {
-        return groups;
     }
 
     public List<Rejection> rejections() {

@@ -11,8 +11,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * Why a target cannot use the desired values.
  *
  * @param inputs selects the changed properties that can have caused the failure
- * @param related selects the changed properties to reject along with them if they were published in the same release; a change
- *     of these also causes a failed write to be tried again
+ * @param related selects the properties whose change causes a failed write to be tried again
  * @param reason never contains a value, which may be a secret
  * @param thrown the exception of application code, for the local log only; null if there is none or it is already logged
  */

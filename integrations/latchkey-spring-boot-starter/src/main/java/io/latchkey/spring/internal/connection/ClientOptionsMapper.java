@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.connection;
 
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigCipher;
 import io.latchkey.spring.LatchkeyProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ public final class ClientOptionsMapper {
         } else if (properties.tls().enabled()) {
             options.tls();
         }
-        if (properties.snapshotDir() != null) {
+        if (properties.snapshotDir() != null && !properties.snapshotDir().isBlank()) {
             options.snapshotDir(Path.of(properties.snapshotDir()));
         }
         authenticate(properties, options);
@@ -92,21 +93,25 @@ public final class ClientOptionsMapper {
         String key = cipher.key();
         String file = cipher.keyFile();
         if (key != null && !key.isBlank() && !key.startsWith("${")) {
-            return new LatchkeyProperties.Cipher(key, null);
+            return new LatchkeyProperties.Cipher(key, null, false);
         }
         boolean readable = file != null && !file.isBlank() && Files.isReadable(Path.of(file));
-        return new LatchkeyProperties.Cipher(null, readable ? file : null);
+        return new LatchkeyProperties.Cipher(null, readable ? file : null, cipher.passthrough());
     }
 
     private static void decrypt(LatchkeyProperties.Cipher cipher, ClientOptions.Builder options) {
-        if (cipher.key() != null && cipher.keyFile() != null) {
+        if (cipher.key() != null
+                ? cipher.keyFile() != null || cipher.passthrough()
+                : cipher.keyFile() != null && cipher.passthrough()) {
             throw new IllegalArgumentException(
-                    "latchkey.cipher.key and latchkey.cipher.key-file are mutually exclusive");
+                    "latchkey.cipher.key, latchkey.cipher.key-file and latchkey.cipher.passthrough are mutually exclusive");
         }
         if (cipher.key() != null) {
             options.cipher(AesCipher.of(cipher.key()));
         } else if (cipher.keyFile() != null) {
             options.cipher(AesCipher.of(Path.of(cipher.keyFile())));
+        } else if (cipher.passthrough()) {
+            options.cipher(ConfigCipher.PASSTHROUGH);
         }
     }
 

@@ -13,8 +13,8 @@ final class ServerNotFoundAnalyzer extends AbstractFailureAnalyzer<ServiceUnavai
                 "Start the server, or set latchkey.servers to its address. If authentication fails, check"
                         + " latchkey.token, latchkey.token-file, or latchkey.user and latchkey.password."
                         + " If permission is denied, add the"
-                        + " rule to the role with 'latchkey roles set'. To start without a server, use"
-                        + " spring.config.import=optional:latchkey:NAMESPACE, and inject clients with an ObjectProvider.",
+                        + " rule to the role with 'latchkey roles set'. To restart with the last values during an outage, set"
+                        + " LATCHKEY_SNAPSHOT_DIR to a persistent directory, and inject clients with an ObjectProvider.",
                 cause);
     }
 }

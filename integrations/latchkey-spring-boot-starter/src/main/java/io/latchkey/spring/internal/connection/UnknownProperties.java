@@ -1,9 +1,9 @@
 package io.latchkey.spring.internal.connection;
 
+import io.latchkey.protocol.ClientVariables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -22,6 +22,7 @@ public final class UnknownProperties {
     private static final List<ConfigurationPropertyName> VALUES = names(
             "cipher.key",
             "cipher.key-file",
+            "cipher.passthrough",
             "connect-timeout",
             "embedded.servers",
             "enabled",
@@ -50,6 +51,14 @@ public final class UnknownProperties {
     private static final Pattern OUR_VARIABLE =
             Pattern.compile("(?!.*_(SERVICE_HOST|PORT)(_|$))LATCHKEY_(CIPHER|LOCKED|TLS)_.+");
 
+    private static final Pattern ELEMENT = Pattern.compile("LATCHKEY_(ELECTIONS|LABELS)_.+");
+
+    /** Spring Boot accepts a variable with underscores in place of hyphens, and without them. */
+    private static final List<String> VARIABLES = Stream.concat(VALUES.stream(), COLLECTIONS.stream())
+            .map(known -> known.toString().toUpperCase(Locale.ROOT).replace('.', '_'))
+            .flatMap(known -> Stream.of(known.replace('-', '_'), known.replace("-", "")))
+            .toList();
+
     private UnknownProperties() {}
 
     private static List<ConfigurationPropertyName> names(String... names) {
@@ -60,7 +69,7 @@ public final class UnknownProperties {
 
     /** @throws IllegalArgumentException if one of the binder's sources has an unknown property */
     public static void reject(Binder binder) {
-        Set<String> unknown = new TreeSet<>();
+        List<String> names = new ArrayList<>();
         // Only a handler has access to the sources.
         binder.bind(ClientOptionsMapper.PREFIX + ".servers", Bindable.of(String.class), new BindHandler() {
             @Override
@@ -68,13 +77,18 @@ public final class UnknownProperties {
                     ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
                 for (ConfigurationPropertySource source : context.getSources()) {
                     if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed) {
-                        Stream.of(listed.getPropertyNames())
-                                .filter(UnknownProperties::isUnknown)
-                                .forEach(unknown::add);
+                        names.addAll(List.of(listed.getPropertyNames()));
                     }
                 }
             }
         });
+        ClientVariables.rejectMisspelled(
+                names.stream().filter(ELEMENT.asMatchPredicate().negate()).toList(), VARIABLES);
+        List<String> unknown = names.stream()
+                .filter(UnknownProperties::isUnknown)
+                .distinct()
+                .sorted()
+                .toList();
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException("unknown Latchkey properties " + unknown
                     + "; remove them, or correct their names as in docs/reference/spring.md");
@@ -88,10 +102,6 @@ public final class UnknownProperties {
             return !VALUES.contains(property)
                     && COLLECTIONS.stream().noneMatch(known -> known.equals(property) || known.isAncestorOf(property));
         }
-        return OUR_VARIABLE.matcher(upper).matches()
-                && VALUES.stream()
-                        .map(known -> known.toString().toUpperCase(Locale.ROOT).replace('.', '_'))
-                        .noneMatch(
-                                known -> upper.equals(known.replace("-", "")) || upper.equals(known.replace('-', '_')));
+        return OUR_VARIABLE.matcher(upper).matches() && !VARIABLES.contains(upper);
     }
 }

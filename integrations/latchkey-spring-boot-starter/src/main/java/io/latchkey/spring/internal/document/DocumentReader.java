@@ -27,10 +27,9 @@ import org.springframework.core.io.ByteArrayResource;
  *
  * @param location the import, for example {@code latchkey:orders}
  * @param configNames the base names of files that can have a {@code -PROFILE} suffix
- * @param cipher decrypts values that start with {@code {cipher}}; null leaves them unchanged
+ * @param cipher decrypts values that start with {@code {cipher}}
  */
-record DocumentReader(
-        String location, Set<String> configNames, @Nullable ConfigCipher cipher) {
+record DocumentReader(String location, Set<String> configNames, ConfigCipher cipher) {
     private static final ConfigurationPropertyName PROFILES = ConfigurationPropertyName.of("spring.profiles");
     /** Includes preceding backslashes, because the last one may escape the character. */
     private static final Pattern NOT_ASCII = Pattern.compile("(\\\\*)([^\\x00-\\x7f])");
@@ -93,7 +92,7 @@ record DocumentReader(
 
     private Object decrypted(ConfigurationPropertyName property, Object value) {
         Object text = value instanceof OriginTrackedValue tracked ? tracked.getValue() : value;
-        if (cipher == null || !text.toString().startsWith(AesCipher.PREFIX)) {
+        if (!text.toString().startsWith(AesCipher.PREFIX)) {
             return value;
         }
         try {

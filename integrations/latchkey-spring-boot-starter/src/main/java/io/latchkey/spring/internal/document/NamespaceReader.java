@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginTrackedValue;
@@ -24,8 +23,6 @@ import org.springframework.core.NestedExceptionUtils;
  * such as {@code pool/sizes.yaml}, is parsed as a file whose properties are under {@code pool}. Stateless.
  */
 public final class NamespaceReader {
-    private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
-
     /** By name, except that {@code .properties} overrides YAML of the same base name, as in Spring Boot. */
     private static final Comparator<String> KEY_ORDER = Comparator.comparing(
             key -> key.endsWith(".properties") ? key.replaceFirst("\\.properties$", ".yml~") : key);
@@ -44,9 +41,9 @@ public final class NamespaceReader {
     /**
      * @param location the import, for example {@code latchkey:orders}
      * @param configNames the values of {@code spring.config.name}
-     * @param cipher decrypts values in files; null leaves them unchanged
+     * @param cipher decrypts values in files
      */
-    public NamespaceReader(String location, Set<String> configNames, @Nullable ConfigCipher cipher) {
+    public NamespaceReader(String location, Set<String> configNames, ConfigCipher cipher) {
         this.location = location;
         this.files = new DocumentReader(location, configNames, cipher);
     }
@@ -90,19 +87,13 @@ public final class NamespaceReader {
                 documents.addAll(content.documents());
             } else if (!key.isEmpty()) {
                 Origin origin = new KeyOrigin(files.nameOf(key));
-                properties.put(propertyOf(key), OriginTrackedValue.of(inOneLine(content.text()), origin));
+                properties.put(propertyOf(key), OriginTrackedValue.of(content.text(), origin));
                 keys.put(propertyOf(key), key);
             }
         });
         documents.add(new PropertyDocument(
                 location, null, Collections.unmodifiableMap(properties), ActivationCondition.ALWAYS, null, keys));
         return documents;
-    }
-
-    /** Strips the newline that {@code echo 5s | latchkey put} leaves. Multi-line values are unchanged. */
-    private static String inOneLine(String text) {
-        Matcher line = ONE_LINE.matcher(text);
-        return line.matches() ? line.group(1) : text;
     }
 
     /** Describes a parse error with its line number, without quoting the file. */

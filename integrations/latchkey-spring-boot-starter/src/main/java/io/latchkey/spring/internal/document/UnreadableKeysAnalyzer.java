@@ -9,8 +9,9 @@ public final class UnreadableKeysAnalyzer extends AbstractFailureAnalyzer<Unread
     protected FailureAnalysis analyze(Throwable rootFailure, UnreadableKeysException cause) {
         return new FailureAnalysis(
                 "Latchkey cannot load an import:" + System.lineSeparator() + cause.getMessage(),
-                "Fix the keys, or restore a valid version with: latchkey rollback NAMESPACE/KEY VERSION. To start"
-                        + " without them, use spring.config.import=optional:latchkey:NAMESPACE.",
+                "Fix the keys, or restore a valid version with: latchkey rollback NAMESPACE/KEY VERSION. For"
+                        + " encrypted values, set latchkey.cipher.key-file, or latchkey.cipher.passthrough=true if the"
+                        + " application decrypts them itself.",
                 cause);
     }
 }

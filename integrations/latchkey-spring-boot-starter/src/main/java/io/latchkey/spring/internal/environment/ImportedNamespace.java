@@ -11,9 +11,9 @@ import io.latchkey.spring.internal.document.PropertyDocument;
 import io.latchkey.spring.internal.document.UnreadableKeysException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +46,16 @@ public final class ImportedNamespace {
     /** For the files that were gray at startup, the properties that differ from the published file. */
     private final Map<ImportedKey, Set<String>> grayAtStartup = new HashMap<>();
 
-    /** Keys whose published value is not text or is malformed, with the reason. */
+    /** Keys whose published value is malformed, with the reason. */
     private Map<String, String> unreadable = Map.of();
+
+    /** Keys with binary values, which define no property. */
+    private Set<String> binary = Set.of();
 
     private volatile Map<String, String> published = Map.of();
     private volatile List<NamespaceSource> committed = List.of();
     private volatile boolean startedGray;
+    private volatile boolean loadedLive;
 
     ImportedNamespace(LatchkeyResource resource, ReadTracker reads) {
         this.resource = resource;
@@ -64,13 +68,16 @@ public final class ImportedNamespace {
      *
      * @param view null if no server is reachable
      * @return the sources, lowest precedence first; Spring Boot drops those for other profiles
-     * @throws UnreadableKeysException if keys are malformed and the import is not optional
+     * @throws UnreadableKeysException if keys are malformed
      */
     List<NamespaceSource> load(@Nullable ConfigView view, Consumer<String> log) {
         startedGray = view != null && view.hasGrayChanges();
-        List<String> malformed = view == null ? List.of() : read(view, log);
-        if (!malformed.isEmpty() && !resource.optional) {
-            throw new UnreadableKeysException(malformed);
+        if (view != null) {
+            loadedLive = view.state() == ConfigView.State.LIVE;
+            read(view);
+        }
+        if (!unreadable.isEmpty()) {
+            throw new UnreadableKeysException(List.copyOf(unreadable.values()));
         }
         accept(pending());
         if (view != null) {
@@ -113,25 +120,17 @@ public final class ImportedNamespace {
         return Map.copyOf(grayAtStartup);
     }
 
-    /**
-     * Reads what is published and updates the pending changes. An unreadable key keeps its accepted content.
-     *
-     * @param log receives each problem once
-     * @return the problems of malformed keys
-     */
-    public List<String> read(ConfigView view, Consumer<String> log) {
+    /** Reads what is published and updates the pending changes. */
+    public void read(ConfigView view) {
         Map<String, String> texts = view.snapshot();
-        Map<String, String> problems = new HashMap<>();
-        for (String key : view.keys()) {
-            try {
-                if (!texts.containsKey(key)) {
-                    view.entry(key); // Throws unless the key was created after the snapshot.
-                }
-            } catch (ConfigFormatException e) {
-                problems.put(key, String.valueOf(e.getMessage()));
+        Map<String, String> problems = new TreeMap<>();
+        Set<String> others = new HashSet<>(view.keys());
+        others.removeIf(key -> texts.containsKey(key) || !isBinary(view, key));
+        for (String key : others) {
+            if (reader.isFile(key) || accepted.containsKey(key)) {
+                problems.put(key, new ImportedKey(this, key) + " is not valid UTF-8; publish it as UTF-8");
             }
         }
-        List<String> malformed = new ArrayList<>();
         Map<String, PendingChange> before = new HashMap<>(pending);
         pending.clear();
         for (String key : PropertyChanges.union(texts, accepted)) {
@@ -140,26 +139,45 @@ public final class ImportedNamespace {
                 continue;
             }
             PendingChange known = before.get(key);
-            boolean same = known != null && Objects.equals(text, textOf(known.content()));
             try {
-                KeyContent content = known != null && same ? known.content() : parse(key, text);
-                long release = known != null && same && text == null ? known.release() : releaseOf(view, key);
-                pending.put(key, new PendingChange(new ImportedKey(this, key), content, release));
+                boolean same = known != null && Objects.equals(text, textOf(known.content()));
+                pending.put(key, same ? known : new PendingChange(new ImportedKey(this, key), parse(key, text)));
             } catch (UnreadableKeysException e) {
                 problems.put(key, String.valueOf(e.getMessage()));
-                malformed.add(String.valueOf(e.getMessage()));
             }
         }
-        problems.forEach((key, problem) -> {
-            if (!problem.equals(unreadable.get(key))) {
-                log.accept(
-                        problem + (accepted.containsKey(key) ? "; keeping the previous value" : "; ignoring the key"));
-            }
-        });
         unreadable = problems;
+        binary = others;
         published = texts;
-        Collections.sort(malformed);
-        return malformed;
+    }
+
+    private static boolean isBinary(ConfigView view, String key) {
+        try {
+            view.entry(key);
+            return false; // It has just been created, so another refresh follows.
+        } catch (ConfigFormatException _) {
+            return true;
+        }
+    }
+
+    /** Returns the first malformed key, which holds back all changes of its namespace. */
+    public Optional<ImportedKey> malformed() {
+        return unreadable.keySet().stream().findFirst().map(key -> new ImportedKey(this, key));
+    }
+
+    /** Returns the keys whose values are ignored because they are not text. */
+    public Set<String> binaryKeys() {
+        return binary;
+    }
+
+    /** Returns the name of the namespace on the servers, which several imports can share. */
+    public String serverName() {
+        return resource.prefix.split("/", 2)[0];
+    }
+
+    /** Returns whether the application started with values from a server. Thread-safe. */
+    public boolean loadedLive() {
+        return loadedLive;
     }
 
     private @Nullable KeyContent parse(String key, @Nullable String text) {
@@ -170,21 +188,12 @@ public final class ImportedNamespace {
         return content == null ? null : content.text();
     }
 
-    private static long releaseOf(ConfigView view, String key) {
-        try {
-            return view.entry(key).map(ConfigEntry::zxid).orElse(view.zxid());
-        } catch (ConfigFormatException e) {
-            return view.zxid(); // The key has changed again, so another refresh follows.
-        }
-    }
-
     /** Returns whether {@link #read} has already seen the current version of a key. */
     public boolean isSettled(ConfigView view, String key) {
-        PendingChange rejected = pending.get(key);
+
         try {
             return view.entry(key).map(ConfigEntry::value).equals(Optional.ofNullable(published.get(key)))
-                    && (published.containsKey(key) || !unreadable.containsKey(key))
-                    && (rejected == null || rejected.content() == null || rejected.release() == releaseOf(view, key));
+                    && !binary.contains(key);
         } catch (ConfigFormatException e) {
             return false;
         }
@@ -202,7 +211,7 @@ public final class ImportedNamespace {
 
     /** Returns whether no key is published. */
     boolean isEmpty() {
-        return published.isEmpty() && unreadable.isEmpty();
+        return published.isEmpty() && binary.isEmpty();
     }
 
     public List<PendingChange> pending() {

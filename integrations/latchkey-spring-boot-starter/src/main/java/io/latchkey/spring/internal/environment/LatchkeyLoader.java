@@ -2,7 +2,9 @@ package io.latchkey.spring.internal.environment;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.session.ConnectString;
@@ -22,7 +24,7 @@ import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Loads a namespace during startup, over a short-lived connection. An optional import that is unreachable or denied is
+ * Loads a namespace during startup, over a short-lived connection. An optional import that is unreachable is
  * empty until it can be read. Spring Boot creates one loader for each application.
  */
 public final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> {
@@ -106,7 +108,9 @@ public final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> 
             }
             ClientOptions options = offline.contains(servers) ? resource.offlineOptions : resource.options;
             return namespace.load(view.readyUnlessStalled(options.requestTimeout()), log::warn);
-        } catch (ServiceUnavailableException e) {
+        } catch (ConfigFormatException e) {
+            throw new UnreadableKeysException(List.of(String.valueOf(e.getMessage())));
+        } catch (ConnectTimeoutException e) { // A denial always fails the startup.
             if (!resource.optional) {
                 throw e;
             }

@@ -26,7 +26,7 @@ public final class LatchkeyResource extends ConfigDataResource {
     /** The options for loading a local snapshot once the servers are known to be unreachable. */
     final ClientOptions offlineOptions;
 
-    /** Whether the application may start if the namespace cannot be read. */
+    /** Whether the application may start if the namespace is empty or no server is reachable. */
     final boolean optional;
 
     /** Whether the server belongs to a test, which may publish its first key later. */
@@ -56,19 +56,24 @@ public final class LatchkeyResource extends ConfigDataResource {
         this.configNames = configNames;
     }
 
-    /** Returns the cipher for values, including those in files, or null to leave them encrypted. */
-    @Nullable
+    /** Returns the cipher for values, including those in files. */
     ConfigCipher cipher() {
-        return options.cipher() == null ? null : new LiteralCipher(options.cipher());
+        return options.cipher() == null ? ConfigCipher.NO_KEY : new LiteralCipher(options.cipher());
+    }
+
+    /** Returns how long startup waits for the first local snapshot, which is zero without a directory. */
+    public Duration snapshotWait() {
+        return options.snapshotDir() == null ? Duration.ZERO : options.requestTimeout();
     }
 
     /** Returns the options for reading the namespace. */
     public ViewOptions view() {
-        ConfigCipher cipher = cipher();
-        return cipher == null ? ViewOptions.defaults() : ViewOptions.defaults().withCipher(cipher);
+        return options.cipher() == null
+                ? ViewOptions.defaults()
+                : ViewOptions.defaults().withCipher(cipher());
     }
 
-    /** Opens a view whose listener never runs, so that no value is reported as applied while no beans exist. */
+    /** Opens a view whose listener never runs, so that no value is reported as applied, or stored in a snapshot, while no beans exist. */
     ConfigView openUnacknowledged(ConfigClient client) {
         return client.view(prefix, view(), change -> {}, task -> {});
     }

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
  * A published change that the application has not accepted.
  *
  * @param content null if the key was deleted
- * @param release the zxid of the change, shared by keys that were published together
  */
-public record PendingChange(ImportedKey key, @Nullable KeyContent content, long release) {}
+public record PendingChange(ImportedKey key, @Nullable KeyContent content) {
+    /** Returns the namespace on the servers, whose changes are accepted together or not at all. */
+    public String namespace() {
+        return key.namespace().serverName();
+    }
+}

@@ -7,6 +7,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.StaleCause;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LogRedaction;
+import io.latchkey.spring.internal.environment.ImportPrecedence;
 import io.latchkey.spring.internal.environment.ImportedKey;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.LatchkeyResource;
@@ -14,6 +15,7 @@ import io.latchkey.spring.internal.health.CanaryHealthMonitor;
 import io.latchkey.spring.internal.status.KeyStatus;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -45,6 +48,7 @@ public final class ConfigRefresher implements AutoCloseable {
     private final CanaryHealthMonitor health;
     private final LogRedaction redaction;
     private final Map<ImportedNamespace, ConfigView> views = new ConcurrentHashMap<>();
+    private final Map<ImportedNamespace, CompletableFuture<@Nullable Void>> firstRefresh = new ConcurrentHashMap<>();
     private final AtomicBoolean recheckQueued = new AtomicBoolean();
     private final ExecutorService thread = newThread();
     private volatile boolean closed;
@@ -63,7 +67,15 @@ public final class ConfigRefresher implements AutoCloseable {
 
     void start(LazyClient<ConfigClient> connection, Consumer<ConfigView> onOpened) {
         reconciler.reads.onNewReader(this::requestRecheck);
+        reconciler.namespaces.forEach(namespace -> firstRefresh.put(namespace, new CompletableFuture<>()));
         connection.onceOpen(client -> thread.execute(() -> watch(client, onOpened)));
+        // Only values that the beans have accepted enter a snapshot, and a short-lived application must leave one too.
+        firstRefresh.forEach((namespace, refreshed) -> {
+            long millis = namespace.resource.snapshotWait().toMillis();
+            if (millis > 0 && namespace.loadedLive()) {
+                refreshed.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS).join();
+            }
+        });
     }
 
     /** Tasks submitted after shutdown are discarded. */
@@ -110,6 +122,9 @@ public final class ConfigRefresher implements AutoCloseable {
 
         @Override
         public void onReady(ConfigView view) {
+            // Queued, so that it follows the return of this method.
+            thread.execute(
+                    () -> Objects.requireNonNull(firstRefresh.get(namespace)).complete(null));
             initialLoad = view.hasGrayChanges();
             refresh();
         }
@@ -167,7 +182,7 @@ public final class ConfigRefresher implements AutoCloseable {
         failed = true;
         views.forEach((namespace, view) -> {
             if (view.state() != ConfigView.State.LOADING) {
-                namespace.read(view, LOG::warn);
+                namespace.read(view);
                 monitor(namespace, view);
             }
         });
@@ -248,6 +263,7 @@ public final class ConfigRefresher implements AutoCloseable {
     /** Keeps the accepted values in the environment after Spring Cloud has reloaded it. Thread-safe. */
     void reinstall(ConfigurableEnvironment environment) {
         reconciler.namespaces.forEach(namespace -> namespace.reinstall(environment));
+        ImportPrecedence.apply(environment);
     }
 
     /** Merges a per-view map, such as {@link ConfigView#unused}, under full key names. Thread-safe. */

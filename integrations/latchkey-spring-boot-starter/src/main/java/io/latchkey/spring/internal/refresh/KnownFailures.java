@@ -6,7 +6,7 @@ import io.latchkey.spring.internal.environment.PendingChange;
 import io.latchkey.spring.internal.environment.PropertyChanges;
 import io.latchkey.spring.internal.environment.PropertySnapshot;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -15,42 +15,19 @@ import java.util.Set;
  * after something has changed that could make it succeed. Confined to the refresher thread.
  */
 final class KnownFailures {
-    private static final class Failure {
-        final Rejection rejection;
-        final PropertySnapshot snapshot;
-        final Set<PendingChange> culprits;
-        boolean current = true;
 
-        Failure(Rejection rejection, PropertySnapshot snapshot, Set<PendingChange> culprits) {
-            this.rejection = rejection;
-            this.snapshot = snapshot;
-            this.culprits = new HashSet<>(culprits);
-        }
-    }
+    private record Failure(Rejection rejection, PropertySnapshot snapshot, Set<PendingChange> culprits) {}
 
     private final List<Failure> failures = new ArrayList<>();
-    private boolean retrying;
 
-    /** Starts a reconciliation. Until {@link #startRetries}, a failure stands unless its own inputs have changed. */
+    /** Starts a reconciliation, and forgets the failures whose changes have been replaced or applied. */
     void start(Set<PendingChange> pending) {
-        failures.removeIf(
-                failure -> !failure.current || failure.culprits.isEmpty() || !pending.containsAll(failure.culprits));
-        failures.forEach(failure -> failure.current = false);
-        retrying = false;
-    }
-
-    /** From now on, a change of a related property also lifts a failure. Returns whether any failure is known. */
-    boolean startRetries() {
-        retrying = true;
-        return !failures.isEmpty();
+        failures.removeIf(failure -> !pending.containsAll(failure.culprits));
     }
 
     void add(Rejection rejection, PropertySnapshot snapshot, Set<PendingChange> culprits) {
-        failures.add(new Failure(rejection, snapshot, culprits));
-    }
-
-    void accepted(Set<PendingChange> changes) {
-        failures.forEach(failure -> failure.culprits.removeAll(changes));
+        failures.removeIf(failure -> !Collections.disjoint(failure.culprits, culprits));
+        failures.add(new Failure(rejection, snapshot, Set.copyOf(culprits)));
     }
 
     /** Rejects a round for each failure that it would repeat. */
@@ -58,8 +35,7 @@ final class KnownFailures {
         for (Failure failure : failures) {
             PropertyChanges changes = round.since(failure.snapshot);
             if (failure.rejection.inputs().apply(changes).isEmpty()
-                    && (!retrying || failure.rejection.related().apply(changes).isEmpty())) {
-                failure.current |= retrying;
+                    && failure.rejection.related().apply(changes).isEmpty()) {
                 round.reject(failure.rejection);
             }
         }

@@ -3,6 +3,7 @@ package io.latchkey.spring.internal.refresh;
 import io.latchkey.spring.internal.beans.BeanObserver;
 import io.latchkey.spring.internal.beans.LiveRecordRegistrar;
 import io.latchkey.spring.internal.environment.EnabledProperty;
+import io.latchkey.spring.internal.environment.ImportPrecedence;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.LatchkeyLoader;
 import io.latchkey.spring.internal.environment.NamespaceSource;
@@ -104,6 +105,7 @@ public final class LiveConfigurationInitializer
         if (found.isEmpty()) {
             return;
         }
+        ImportPrecedence.apply(environment); // For a context that SpringApplication did not create.
         List<ImportedNamespace> namespaces = List.copyOf(found);
         ReadTracker reads = namespaces.get(0).reads;
         reads.muted(() -> {

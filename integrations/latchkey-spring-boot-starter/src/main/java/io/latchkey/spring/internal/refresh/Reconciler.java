@@ -20,13 +20,13 @@ import io.latchkey.spring.internal.environment.PropertySnapshot;
 import io.latchkey.spring.internal.environment.ReadTracker;
 import io.latchkey.spring.internal.status.KeyStatus;
 import io.latchkey.spring.internal.status.StatusEvaluator;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -43,15 +43,12 @@ import org.springframework.core.env.PropertySource;
  * Moves the application towards the published state.
  *
  * <p>The pending changes are staged, checked by every {@link RefreshTarget}, written, committed to the environment and
- * announced. If any step fails, the responsible keys are rejected as a whole and the rest are tried again. Undoing a
- * failed attempt is the same operation with the accepted state as its goal. A rejected key stays pending, so it is
- * applied as soon as another change makes it valid. Confined to the refresher thread.
+ * announced. If any step fails, all changes of the responsible namespace are rejected, so that the application keeps a
+ * whole release. Undoing a failed attempt is the same operation with the accepted state as its goal. Rejected changes
+ * stay pending, so they are applied as soon as another change makes them valid. Confined to the refresher thread.
  */
 final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
-
-    /** Bounds the work of finding which of several rejected releases is responsible. */
-    private static final int SEPARATE_RELEASES_MAX = 16;
 
     final List<ImportedNamespace> namespaces;
     final ReadTracker reads;
@@ -93,11 +90,7 @@ final class Reconciler {
             Map<PendingChange, Rejection> earlier = Map.copyOf(rejected);
             rejected.clear();
             knownFailures.start(pending());
-            applyEach(pending());
-            // Only now, so that an earlier failure neither delays a valid change nor rolls it back.
-            if (knownFailures.startRetries()) {
-                applyEach(pending());
-            }
+            applyPending();
             // Catches up beans that other threads created from the previous state in the meantime.
             targets.update(newRound(), cloud);
             writeAll(prepare());
@@ -135,10 +128,43 @@ final class Reconciler {
         return thrown == null ? null : LogRedaction.of(context).apply(thrown);
     }
 
-    private void applyEach(Set<PendingChange> changes) {
-        if (applyValid(changes)) {
-            retryReleasesSeparately();
+    /** Applies the changes of all namespaces together, since they may depend on each other, and otherwise one by one. */
+    private void applyPending() {
+        Map<String, Set<PendingChange>> releases = pending().stream()
+                .collect(Collectors.groupingBy(PendingChange::namespace, TreeMap::new, Collectors.toSet()));
+        for (ImportedNamespace namespace : namespaces) {
+            namespace
+                    .malformed()
+                    .ifPresent(key -> holdBack(
+                            Objects.requireNonNullElse(releases.remove(namespace.serverName()), Set.of()), key));
         }
+        if (releases.size() > 1
+                && attempt(releases.values().stream().flatMap(Set::stream).collect(Collectors.toSet()))
+                        .isEmpty()) {
+            return;
+        }
+        for (int before = 0; releases.size() != before; ) {
+            before = releases.size();
+            releases.values().removeIf(this::apply);
+        }
+    }
+
+    /** Applies or rejects all changes of a namespace. Returns whether they were applied. */
+    private boolean apply(Set<PendingChange> changes) {
+        rejected.keySet().removeAll(changes);
+        Map<PendingChange, Rejection> culprits = attempt(changes);
+        culprits.keySet().stream()
+                .map(PendingChange::key)
+                .min(Comparator.comparing(ImportedKey::toString))
+                .ifPresent(key -> holdBack(changes, key));
+        rejected.putAll(culprits);
+        return culprits.isEmpty();
+    }
+
+    private void holdBack(Set<PendingChange> changes, ImportedKey unusable) {
+        String name = unusable.name().isEmpty() ? unusable.toString() : unusable.name();
+        Rejection rejection = new Rejection(Rejection.ALL, "held back because '" + name + "' is unusable");
+        changes.forEach(change -> rejected.put(change, rejection));
     }
 
     private Set<PendingChange> pending() {
@@ -149,39 +175,6 @@ final class Reconciler {
 
     private ReconciliationRound newRound() {
         return new ReconciliationRound(context, reads, observer, binders);
-    }
-
-    /** Applies all of these changes that are not rejected. Returns whether one failure implicated several releases. */
-    private boolean applyValid(Collection<PendingChange> changes) {
-        Set<PendingChange> remaining = new HashSet<>(changes);
-        boolean ambiguous = false;
-        while (!remaining.isEmpty()) {
-            Map<PendingChange, Rejection> culprits = attempt(remaining);
-            if (culprits.isEmpty()) {
-                rejected.keySet().removeAll(remaining);
-                break;
-            }
-            rejected.putAll(culprits);
-            remaining.removeAll(culprits.keySet());
-            ambiguous |= culprits.keySet().stream()
-                            .map(PendingChange::release)
-                            .distinct()
-                            .count()
-                    > 1;
-        }
-        return ambiguous;
-    }
-
-    /** Keeps an invalid value from blocking a later, unrelated change or rollback of the same bean. */
-    private void retryReleasesSeparately() {
-        for (int before = Integer.MAX_VALUE; !rejected.isEmpty() && rejected.size() < before; ) {
-            before = rejected.size();
-            Map<Long, List<PendingChange>> releases = new TreeMap<>(Comparator.reverseOrder());
-            rejected.keySet()
-                    .forEach(change -> releases.computeIfAbsent(change.release(), zxid -> new ArrayList<>())
-                            .add(change));
-            releases.values().stream().limit(SEPARATE_RELEASES_MAX).forEach(this::applyValid);
-        }
     }
 
     /** Applies all of these changes or none. Returns the ones to reject, with the reasons. */
@@ -196,7 +189,7 @@ final class Reconciler {
             PropertyChanges diff = round.since(accepted);
             knownFailures.check(round);
             Map<PendingChange, Rejection> culprits = new HashMap<>();
-            round.rejections().forEach(rejection -> culprits.putAll(culprits(rejection, round, diff, changes)));
+            round.rejections().forEach(rejection -> culprits.putAll(culprits(rejection, diff, changes)));
             if (!culprits.isEmpty()) {
                 return culprits;
             }
@@ -223,7 +216,6 @@ final class Reconciler {
             if (applied) {
                 namespaces.forEach(namespace -> namespace.accept(changes));
                 statuses.accepted(changes, diff);
-                knownFailures.accepted(changes);
             }
             return culprits;
         } finally {
@@ -277,43 +269,20 @@ final class Reconciler {
 
     private Map<PendingChange, Rejection> remember(
             Rejection rejection, ReconciliationRound round, PropertyChanges diff, Set<PendingChange> changes) {
-        Map<PendingChange, Rejection> culprits = culprits(rejection, round, diff, changes);
+        Map<PendingChange, Rejection> culprits = culprits(rejection, diff, changes);
         if (!culprits.isEmpty()) {
             knownFailures.add(rejection, round.desired, culprits.keySet());
         }
         return culprits;
     }
 
-    /** Returns the changes that caused a rejection, and related changes from the same releases. */
+    /** Returns the changes that caused a rejection. */
     private static Map<PendingChange, Rejection> culprits(
-            Rejection rejection, ReconciliationRound round, PropertyChanges diff, Set<PendingChange> changes) {
-        Set<PendingChange> culprits = changing(rejection.inputs(), diff, changes);
-        addSameReleases(culprits, culprits, changing(rejection.related(), diff, changes));
-        for (int before = 0; before < culprits.size(); ) {
-            before = culprits.size();
-            for (Rejection.Inputs group : round.groups()) {
-                Set<PendingChange> members = changing(group, diff, changes);
-                addSameReleases(
-                        culprits, members.stream().filter(culprits::contains).toList(), members);
-            }
-        }
-        return culprits.stream().collect(Collectors.toMap(change -> change, change -> rejection));
-    }
-
-    private static Set<PendingChange> changing(
-            Rejection.Inputs inputs, PropertyChanges diff, Set<PendingChange> changes) {
-        Set<ImportedKey> keys = diff.keysChanging(inputs.apply(diff));
+            Rejection rejection, PropertyChanges diff, Set<PendingChange> changes) {
+        Set<ImportedKey> keys = diff.keysChanging(rejection.inputs().apply(diff));
         return changes.stream()
                 .filter(change -> keys.contains(change.key()))
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private static void addSameReleases(
-            Set<PendingChange> culprits, Collection<PendingChange> rejected, Set<PendingChange> candidates) {
-        Set<Long> releases = rejected.stream().map(PendingChange::release).collect(Collectors.toSet());
-        candidates.stream()
-                .filter(change -> releases.contains(change.release()))
-                .forEach(culprits::add);
+                .collect(Collectors.toMap(change -> change, change -> rejection));
     }
 
     /** Returns the changed names, including properties in any source whose placeholders refer to them. */

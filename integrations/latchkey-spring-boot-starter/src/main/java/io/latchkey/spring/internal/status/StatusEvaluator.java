@@ -119,6 +119,13 @@ public final class StatusEvaluator {
                     .problems(round.context.getEnvironment())
                     .forEach((key, explanation) ->
                             evaluation.add(new ImportedKey(namespace, key), KeyStatus.notInUse(explanation)));
+            namespace
+                    .binaryKeys()
+                    .forEach(key -> evaluation.add(
+                            new ImportedKey(namespace, key),
+                            new KeyStatus(
+                                    KeyStatus.Kind.UNCONFIRMED,
+                                    "it defines no property, because it is not valid UTF-8")));
         }
         evaluation.unreadKeys();
         awaitingRestart = Map.copyOf(evaluation.earlierRestarts);

@@ -90,6 +90,7 @@ class SpringCloudTest {
             Object untouched = sized.target();
 
             assertThat(delivery.of(Map.of("discount", "10%"))).contains("\"refused\":1");
+            admin.remove("cloud/discount").toCompletableFuture().join();
             assertThat(delivery.of(Map.of("pattern", "("))).contains("\"refused\":1", "PatternSyntaxException");
             assertThat(prices.describe()).isEqualTo("a 5");
             assertThat(delivery.of(Map.of("pattern", "b"))).contains("\"unconfirmed\":1", "bean 'copy'");

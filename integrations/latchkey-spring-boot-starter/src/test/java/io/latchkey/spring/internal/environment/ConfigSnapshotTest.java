@@ -1,17 +1,19 @@
 package io.latchkey.spring.internal.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.Application;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigClient;
+import io.latchkey.spring.Delivery;
 import io.latchkey.test.LatchkeyServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -60,9 +62,6 @@ class ConfigSnapshotTest {
         publish("kept/greeting", AesCipher.of(KEY).encrypt("good day"));
         try (ConfigurableApplicationContext context = run(options)) {
             assertThat(context.getBean(Application.class).greeting()).isEqualTo("good day to all");
-            while (!Files.exists(dir.resolve("config%2Fkept.snapshot"))) {
-                LockSupport.parkNanos(1_000_000);
-            }
         }
         server.stop();
         try (ConfigurableApplicationContext context = run(options[0], options[1], "--latchkey.connect-timeout=200ms")) {
@@ -76,7 +75,26 @@ class ConfigSnapshotTest {
     }
 
     @Test
-    void secrets_in_files_are_decrypted_and_undecryptable_updates_are_ignored() throws Exception {
+    void snapshot_has_the_last_release_that_the_beans_accepted() throws Exception {
+        String[] options = {"--spring.config.import=latchkey:whole", "--latchkey.snapshot-dir=" + dir};
+        Delivery delivery = new Delivery(server, admin, "whole");
+        publish("whole/greeting", "first");
+        try (ConfigurableApplicationContext _ = run(options)) {
+            delivery.of(Map.of("greeting", "second"));
+            assertThat(delivery.of(Map.of("greeting", "third", "a.yaml", "a: [")))
+                    .contains("refused");
+        }
+        assertThatThrownBy(() -> run(options)).hasMessageContaining("a.yaml");
+        server.stop();
+        try (ConfigurableApplicationContext context = run(options[0], options[1], "--latchkey.connect-timeout=200ms")) {
+            assertThat(context.getBean(Application.class).greeting()).isEqualTo("second to all");
+        } finally {
+            server.start();
+        }
+    }
+
+    @Test
+    void secrets_in_files_are_decrypted_and_an_undecryptable_one_holds_back_the_release() throws Exception {
         AesCipher cipher = AesCipher.of(KEY);
         publish("secrets/app.yaml", "greeting: '" + cipher.encrypt("hello") + "'");
         publish("secrets/word", cipher.encrypt("first"));
@@ -86,10 +104,11 @@ class ConfigSnapshotTest {
             Application application = context.getBean(Application.class);
             assertThat(application.greeting()).isEqualTo("hello to all");
             assertThat(context.getEnvironment().getProperty("fixed")).isEqualTo("1");
-            publish("secrets/word", "{cipher}AAAA");
-            publish("secrets/app.yaml", "greeting: '{cipher}AAAA'");
-            publish("secrets/more", "1");
-            assertThat(application.nextChange().names()).containsExactly("more");
+            Delivery delivery = new Delivery(server, admin, "secrets");
+            assertThat(delivery.of(Map.of("word", "{cipher}AAAA", "more", "1"))).contains("cannot be decrypted");
+            assertThat(delivery.of(Map.of("word", cipher.encrypt("second"), "app.yaml", "greeting: '{cipher}AAAA'")))
+                    .contains("'app.yaml' is unusable");
+            assertThat(context.getEnvironment().getProperty("more")).isNull();
             assertThat(context.getEnvironment().getProperty("word")).isEqualTo("first");
             assertThat(application.greeting()).isEqualTo("hello to all");
         }

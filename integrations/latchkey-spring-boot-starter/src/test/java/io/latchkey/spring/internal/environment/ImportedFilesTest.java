@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.Application;
-import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
-import io.latchkey.client.ConfigView;
 import io.latchkey.spring.Delivery;
 import io.latchkey.spring.internal.document.UnreadableKeysAnalyzer;
 import io.latchkey.spring.internal.document.UnreadableKeysException;
 import io.latchkey.test.LatchkeyServer;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -20,11 +20,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +33,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.DefaultResourceLoader;
 
 /** Files in a namespace have the same meaning as files that Spring Boot reads from a directory. */
 @Tag("e2e")
@@ -162,7 +162,9 @@ class ImportedFilesTest {
                 "--latchkey.servers=" + server.connectString(),
                 "--spring.config.import=latchkey:running")) {
             Application application = context.getBean(Application.class);
-            publish("running/app.yaml", "greeting: for all\n---\nspring.profiles: test\ngreeting: for tests");
+            publish(
+                    "running/app.yaml",
+                    "greeting: for all\n---\nspring.config.activate.on-profile: test\ngreeting: for tests");
             publish("running/application-test.yaml", "greeting: for tests");
             publish("running/application-prod.yaml", "greeting: for production");
             assertThat(application.nextChange().names()).containsExactly("greeting");
@@ -207,14 +209,11 @@ class ImportedFilesTest {
     }
 
     @Test
-    void malformed_file_is_skipped_if_optional_and_fails_the_startup_otherwise() {
+    void malformed_file_fails_the_startup_even_if_the_import_is_optional() {
         publish("broken/bad.yaml", "x: 1\ny: [1");
         publish("broken/greeting", "good");
         String servers = "--latchkey.servers=" + server.connectString();
-        try (ConfigurableApplicationContext context = run(servers, "--spring.config.import=optional:latchkey:broken")) {
-            assertThat(context.getBean(Application.class).greeting()).isEqualTo("good to all");
-        }
-        assertThatThrownBy(() -> run(servers, "--spring.config.import=latchkey:broken"))
+        assertThatThrownBy(() -> run(servers, "--spring.config.import=optional:latchkey:broken"))
                 .isInstanceOf(UnreadableKeysException.class)
                 .hasMessageContaining("latchkey:broken/bad.yaml, line 2: ")
                 .satisfies(
@@ -222,44 +221,70 @@ class ImportedFilesTest {
                                 .contains("latchkey rollback"));
     }
 
-    /** The file is read twice: by the view used at startup, and by the view that watches for changes. */
-    @Test
-    void non_utf_8_file_is_ignored_with_one_warning() throws Exception {
-        publish("encoded/greeting", "good");
-        HttpRequest german = HttpRequest.newBuilder(
-                        URI.create(server.httpUrl() + "/api/v1/namespaces/encoded/keys/application.properties"))
-                .PUT(BodyPublishers.ofByteArray("where=Köln".getBytes(StandardCharsets.ISO_8859_1)))
+    private static void publishLatin1(String key, String value) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.httpUrl() + "/api/v1/namespaces/encoded/keys/" + key))
+                .PUT(BodyPublishers.ofByteArray(value.getBytes(StandardCharsets.ISO_8859_1)))
                 .build();
         assertThat(HttpClient.newHttpClient()
-                        .send(german, BodyHandlers.discarding())
+                        .send(request, BodyHandlers.discarding())
                         .statusCode())
                 .isEqualTo(201);
-        ImportedNamespace namespace = new ImportedNamespace(
-                new LatchkeyResource(
-                        "encoded",
-                        ClientOptions.builder(server.connectString()),
-                        false,
-                        false,
-                        false,
-                        Set.of("application")),
-                new ReadTracker());
-        List<String> warnings = new ArrayList<>();
-        for (int i = 0; i < 2; i++) {
-            try (ConfigView view = admin.view("encoded").ready(Duration.ofMinutes(5))) {
-                namespace.read(view, warnings::add);
-                assertThat(namespace.pending())
-                        .extracting(change -> change.key().name())
-                        .containsExactly("greeting");
-            }
+    }
+
+    @Test
+    void binary_key_is_ignored_but_a_property_file_must_be_utf_8() throws Exception {
+        publish("encoded/greeting", "good");
+        publishLatin1("keystore", "ÿ");
+        String[] options = {"--latchkey.servers=" + server.connectString(), "--spring.config.import=latchkey:encoded"};
+        try (ConfigurableApplicationContext context = run(options)) {
+            Delivery delivery = new Delivery(server, admin, "encoded");
+            assertThat(delivery.of(Map.of("greeting", "better"))).contains("\"applied\":1");
+            publishLatin1("application.properties", "where=Köln");
+            assertThat(delivery.of(Map.of("greeting", "best"))).contains("\"refused\":1");
+            assertThat(context.getBean(Application.class).greeting()).isEqualTo("better to all");
         }
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("encoded/application.properties", "UTF-8", "ignoring the key");
-        String servers = "--latchkey.servers=" + server.connectString();
-        try (ConfigurableApplicationContext context = run(servers, "--spring.config.import=latchkey:encoded")) {
-            assertThat(context.getBean(Application.class).greeting()).isEqualTo("good to all");
+        assertThatThrownBy(() -> run(options)).hasMessageContainingAll("encoded/application.properties", "UTF-8");
+    }
+
+    @Test
+    void published_values_override_packaged_profile_files_but_not_arguments() throws Exception {
+        Files.writeString(directory.resolve("application.properties"), "spring.config.import=latchkey:jar\nlocal=base");
+        Files.writeString(
+                directory.resolve("application-prod.properties"),
+                "greeting=jar\nlater=jar\nlocal=prod\nspring.main.lazy-initialization=true");
+        publish(
+                "jar/application.yaml",
+                "greeting: published\nfixed: published\nspring.main.lazy-initialization: false");
+        try (URLClassLoader jar = new URLClassLoader(
+                        new URL[] {directory.toUri().toURL()}, getClass().getClassLoader());
+                ConfigurableApplicationContext context = new SpringApplication(
+                                new DefaultResourceLoader(jar), Application.class)
+                        .run(
+                                "--latchkey.servers=" + server.connectString(),
+                                "--spring.profiles.active=prod",
+                                "--fixed=argument")) {
+            assertThat(context.getBeanFactory().getBeanDefinition("application").isLazyInit())
+                    .as("read before the context exists")
+                    .isFalse();
+            assertThat(new Delivery(server, admin, "jar").of(Map.of("more.yaml", "later: published")))
+                    .contains("\"applied\":1");
+            assertThat(Stream.of("greeting", "later", "local", "fixed").map(context.getEnvironment()::getProperty))
+                    .containsExactly("published", "published", "prod", "argument");
         }
+    }
+
+    @Test
+    void servers_in_a_profile_file_that_the_import_has_missed_fail_the_startup() throws IOException {
+        publish("development/greeting", "not for production");
+        Files.writeString(
+                directory.resolve("application.properties"),
+                "spring.config.import=latchkey:development\nlatchkey.servers=" + server.connectString());
+        Files.writeString(
+                directory.resolve("application-prod.properties"), "latchkey.servers=" + server.connectString("prod"));
+        assertThatThrownBy(() -> run("--spring.config.location=" + directory + "/", "--spring.profiles.active=prod"))
+                .hasMessageContainingAll(
+                        "latchkey:development", "application-prod.properties", "move spring.config.import");
     }
 
     @Test

@@ -254,9 +254,9 @@ class DeliveryStatusTest extends ApplicationFixture {
         start(Bounds.class, ReconciliationTest.Range.class);
         Bounds bounds = context.getBean(Bounds.class);
         assertThat(put("min", "10")).contains(REFUSED);
-        assertThat(put("max", "6")).contains(APPLIED);
+        assertThat(put("max", "6")).contains(REFUSED);
         assertThat(put("max", "20")).contains(APPLIED);
-        assertThat(bounds.seen).containsExactly("10-5", "1-5", "1-6", "10-6", "1-6", "1-20", "10-20");
+        assertThat(bounds.seen).containsExactly("10-5", "1-5", "10-6", "1-5", "10-20");
 
         assertThat(put("range.core", "9")).contains(REFUSED);
         assertThat(put("range.max", "9")).contains(APPLIED);

@@ -118,7 +118,7 @@ class LiveRecordTest extends ApplicationFixture {
         assertThat(pool()).isSameAs(initial);
         assertThat(context.getBean(Greeter.class).greeting).isEqualTo("hello");
 
-        assertThat(put("pool.hosts", "a")).as("an independent release").contains(APPLIED);
+        assertThat(put("pool.hosts", "a")).as("a later release").contains(REFUSED);
         assertThat(put("pool.max", "10")).contains(APPLIED);
         assertThat(pool()).isEqualTo(new Pool(9, 10, Duration.ofSeconds(3), List.of("a")));
         assertThat(context.getBean(Greeter.class).greeting).isEqualTo("hi");
@@ -211,12 +211,13 @@ class LiveRecordTest extends ApplicationFixture {
     }
 
     @Test
-    void linkage_error_in_a_listener_rejects_only_the_change_that_it_failed_on() throws Exception {
+    void linkage_error_in_a_listener_rejects_the_change_until_it_is_rolled_back() throws Exception {
         start(Orders.class);
         orders().pool().onChange((before, after) -> {
             throw new NoClassDefFoundError("com/example/Missing");
         });
         assertThat(put("pool.max", "7")).contains(REFUSED, "NoClassDefFoundError");
+        delete("pool.max");
         assertThat(put("limits.rate", "2")).contains(APPLIED);
     }
 

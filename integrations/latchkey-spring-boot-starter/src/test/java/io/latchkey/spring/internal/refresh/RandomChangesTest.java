@@ -63,7 +63,7 @@ class RandomChangesTest {
     private final List<Class<?>> styles = new ArrayList<>();
     private final Map<String, String> published = new TreeMap<>();
 
-    /** The published values, except that a rejected key has its previous value. */
+    /** The last release that the application has not refused. */
     private final Map<String, String> accepted = new TreeMap<>();
 
     private final Map<String, List<String>> history = new HashMap<>();
@@ -182,10 +182,9 @@ class RandomChangesTest {
         String description = when + ", not in use " + notInUse + ", unconfirmed " + unconfirmed;
         Set<String> refused = new HashSet<>(notInUse.keySet());
         refused.removeIf(key -> notInUse.get(key).kind() != WhyUnused.REFUSED);
-        for (String key : PropertyChanges.union(accepted, published)) {
-            if (!refused.contains(key)) {
-                accepted.compute(key, (same, old) -> published.get(key));
-            }
+        if (refused.isEmpty()) {
+            accepted.clear();
+            accepted.putAll(published);
         }
         for (String file : FILES) {
             if (!Objects.equals(before.get(file), accepted.get(file))) {
@@ -202,7 +201,7 @@ class RandomChangesTest {
         Set<String> notApplied = PropertyChanges.union(notInUse, unconfirmed);
         assertThat(report.contains("\"applied\":1"))
                 .as("%s, server %s", description, report)
-                .isEqualTo(changed.stream().noneMatch(notApplied::contains));
+                .isEqualTo(refused.isEmpty() && changed.stream().noneMatch(notApplied::contains));
         if (!refused.isEmpty()) {
             assertThat(fresh(published))
                     .as("valid values are not rejected: %s", description)
@@ -280,6 +279,13 @@ class RandomChangesTest {
 
     private Map<String, @Nullable String> randomChanges() {
         Map<String, @Nullable String> changes = new TreeMap<>();
+        if (random.nextBoolean()) { // Otherwise invalid values would hold back most changes.
+            published.forEach((key, value) -> {
+                if (value.contains("many")) {
+                    changes.put(key, null);
+                }
+            });
+        }
         for (int i = random.nextInt(4) == 0 ? 3 : 1; i > 0; i--) {
             String key = random.nextInt(4) == 0 ? pick(FILES) : pick(PROPERTIES);
             List<String> earlier = history.getOrDefault(key, List.of());

@@ -53,20 +53,27 @@ class ReconciliationTest extends ApplicationFixture {
     }
 
     @Test
-    void valid_keys_are_applied_while_another_key_of_the_bean_is_rejected() throws Exception {
+    void all_changes_wait_while_one_key_is_unusable() throws Exception {
         given("shop.open", "true");
         start(Shop.class, BeanStyles.Settings.class);
         Shop shop = context.getBean(Shop.class);
-        assertThat(put("shop.batch", "1O")).contains(REFUSED);
-        assertThat(put("shop.open", "false")).contains(APPLIED);
-        assertThat(shop.open).isFalse();
-        assertThat(put("shop.open", "true")).contains(APPLIED);
+        assertThat(delivery.of(Map.of("shop.batch", "1O", "user", "ben")))
+                .contains(REFUSED, "held back because 'shop.batch'");
+        assertThat(put("shop.open", "false")).contains(REFUSED);
         assertThat(shop.open).isTrue();
+        assertThat(context.getEnvironment().getProperty("user")).isNull();
+        assertThat(put("shop.batch", "10")).contains(APPLIED);
+        assertThat(shop.open).isFalse();
+        assertThat(context.getEnvironment().getProperty("user")).isEqualTo("ben");
+
+        assertThat(delivery.of(Map.of("a.yaml", "a: [", "user", "cy"))).contains(REFUSED, "held back because 'a.yaml'");
+        assertThat(context.getEnvironment().getProperty("user")).isEqualTo("ben");
+        assertThat(delete("a.yaml")).contains(APPLIED);
+        assertThat(context.getEnvironment().getProperty("user")).isEqualTo("cy");
 
         BeanStyles.Settings settings = context.getBean(BeanStyles.Settings.class);
         assertThat(put("p.a", "50")).as("fails validation").contains(REFUSED, "exceeds max-size");
-        assertThat(put("p.nested.n", "1")).contains(APPLIED);
-        assertThat(put("p.nested.n", "7")).contains(APPLIED);
+        assertThat(put("p.nested.n", "1")).contains(REFUSED);
         assertThat(settings.uses()).containsEntry("p.nested.n", 7).containsEntry("p.a", 1);
         assertThat(put("p.max-size", "60")).contains(APPLIED);
         assertThat(settings.getA()).as("valid now").isEqualTo(50);
@@ -105,6 +112,7 @@ class ReconciliationTest extends ApplicationFixture {
         assertThat(context.getBean(Shop.class).batchText).isEqualTo("1");
         assertThat(context.getEnvironment().getProperty("upload.folder")).isEqualTo("old");
 
+        delete("shop.batch");
         assertThat(put("app.yaml", "{upload: {folder: new, megabytes: 5}}")).contains(APPLIED);
         assertThat(Upload.CALLS).as("only what differs is written").containsExactly("folder");
         assertThat(put("app.yaml", "{upload: {megabytes: 5}}")).contains(APPLIED);
@@ -193,6 +201,7 @@ class ReconciliationTest extends ApplicationFixture {
         assertThat(range.price).isEqualTo(new Money("EUR 3"));
         assertThat(delivery.of(Map.of("range.core", "9", "range.max", "8"))).contains(REFUSED, "range.core");
         assertThat(List.of(range.core, range.max)).containsExactly(5, 6);
+        assertThat(put("range.max", "9")).contains(APPLIED);
         assertThat(put("range.mxa", "1")).contains(REFUSED, "unknown fields");
         assertThat(range.id).as("an unrelated random value").isEqualTo(id);
     }
@@ -416,8 +425,8 @@ class ReconciliationTest extends ApplicationFixture {
     void lazy_bean_is_validated_before_creation_and_tracked_afterwards() throws Exception {
         start(Report.class, LazyMail.class);
         assertThat(put("report.rows", "many")).contains(REFUSED);
-        assertThat(put("mail.retries", "many")).contains(REFUSED);
         assertThat(put("report.rows", "2")).contains(APPLIED).doesNotContain("nothing has read");
+        assertThat(put("mail.retries", "many")).contains(REFUSED);
         assertThat(put("mail.retries", "2")).contains(APPLIED).doesNotContain("nothing has read");
         assertThat(context.getBean(Report.class).rows).isEqualTo(2);
         assertThat(context.getBean(Mail.class).getRetries()).isEqualTo(2);
@@ -491,6 +500,36 @@ class ReconciliationTest extends ApplicationFixture {
         context = plain;
         assertThat(put("shop.batch", "2")).contains(APPLIED);
         assertThat(context.getBean(Shop.class).batch).isEqualTo(2);
+    }
+
+    @Test
+    void an_unusable_value_holds_back_only_its_own_namespace() throws Exception {
+        given("/shared/shop.batch", "2");
+        startWith("latchkey:shared,optional:latchkey:" + namespace, Shop.class);
+        assertThat(new Delivery(server, admin, "shared").of(Map.of("shop.batch", "many")))
+                .contains(REFUSED);
+        assertThat(put("shop.open", "false")).contains(APPLIED);
+        assertThat(context.getBean(Shop.class).batch).isEqualTo(2);
+    }
+
+    @Test
+    void ciphertext_without_a_key_is_unusable_unless_it_is_passed_through() throws Exception {
+        given("password", "old");
+        start();
+        assertThat(put("password", "{cipher}AAAA")).contains(REFUSED, "no encryption key");
+        assertThat(context.getEnvironment().getProperty("password")).isEqualTo("old");
+        context.close();
+        assertThatThrownBy(this::start).hasMessageContaining("no encryption key");
+        given("password", "new");
+        given("db.yaml", "secret: '{cipher}BBBB'");
+        assertThatThrownBy(this::start).hasMessageContaining("no encryption key");
+
+        arguments.add("--latchkey.cipher.passthrough=true");
+        arguments.add("--spring.cloud.decrypt-environment-post-processor.enabled=false");
+        start();
+        assertThat(put("password", "{cipher}CCCC")).contains(APPLIED);
+        assertThat(context.getEnvironment().getProperty("password")).isEqualTo("{cipher}CCCC");
+        assertThat(context.getEnvironment().getProperty("secret")).isEqualTo("{cipher}BBBB");
     }
 
     @Test

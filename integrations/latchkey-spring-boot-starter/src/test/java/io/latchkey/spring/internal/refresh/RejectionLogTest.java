@@ -152,6 +152,7 @@ class RejectionLogTest extends ApplicationFixture {
         arguments.add("--latchkey.cipher.key=" + Base64.getEncoder().encodeToString(new byte[32]));
         startAndRecordLog();
         assertThat(put("pool.max", "60")).contains(REFUSED);
+        delete("pool.max");
         put("pool.sealed", "60");
         assertThat(entries.toString()).contains("Pool.setMax", "Pool.setSealed").doesNotContain(REASON);
     }
@@ -162,6 +163,7 @@ class RejectionLogTest extends ApplicationFixture {
         for (String key : List.of("pool.max", "plain.max", "live.max", "field.size")) {
             assertThat(put(key, "tiger42")).contains(REFUSED);
             assertThat(put(key, "tiger42${missing}")).contains(REFUSED);
+            delete(key);
         }
         assertThat(entries.toString()).doesNotContain("tiger42");
     }

@@ -3,12 +3,19 @@ package io.latchkey.spring.internal.refresh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.ConfigRelease;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -43,8 +50,10 @@ class StartupReadsTest extends ApplicationFixture {
         assertThat(put("threads", "8x")).contains(REFUSED).doesNotContain("8x");
         assertThat(put("threads", "")).contains(REFUSED);
         assertThat(put("threads", "8")).contains(RESTART);
-        assertThat(put("constructor", "8x")).contains(REFUSED);
-        assertThat(put("method", "8x")).contains(REFUSED);
+        for (String key : List.of("constructor", "method")) {
+            assertThat(put(key, "8x")).contains(REFUSED);
+            delete(key);
+        }
         assertThat(put("application.yaml", "late: 8x")).contains(REFUSED);
         assertThat(put("application.yaml", "late: 8")).contains(APPLIED);
     }
@@ -96,5 +105,44 @@ class StartupReadsTest extends ApplicationFixture {
         arguments.add(override);
         start(Workers.class);
         return delivery.settled(zxid);
+    }
+
+    /** The framework converts, so it may reject a value of the shared table, but must not give it another meaning. */
+    @Test
+    void values_match_the_conversions_of_all_clients() throws Exception {
+        JsonObject table = new JsonObject(Files.readString(Path.of("../../testing/conversion-vectors.json")));
+        Map<String, Class<?>> types = Map.of(
+                "text",
+                String.class,
+                "integer",
+                Long.class,
+                "number",
+                Double.class,
+                "boolean",
+                Boolean.class,
+                "milliseconds",
+                Duration.class);
+        Map<String, JsonObject> vectors = new TreeMap<>();
+        ConfigRelease release = admin.release();
+        types.keySet()
+                .forEach(type -> table.getJsonArray(type).stream()
+                        .map(JsonObject.class::cast)
+                        .filter(vector -> vector.containsKey("value") && vector.containsKey("result"))
+                        .forEach(vector -> vectors.put(type + ".k" + vectors.size(), vector)));
+        vectors.forEach((key, vector) -> release.put(namespace + "/" + key, vector.getString("value")));
+        release.publish().toCompletableFuture().join();
+        start();
+        vectors.forEach((key, vector) -> {
+            Class<?> type = types.get(key.substring(0, key.indexOf('.')));
+            Object expected = type == Double.class ? vector.getDouble("result") : vector.getValue("result");
+            try {
+                Object actual = context.getEnvironment().getProperty(key, type);
+                assertThat(actual instanceof Duration time ? time.toMillis() : actual)
+                        .as("%s", vector)
+                        .hasToString(expected.toString());
+            } catch (ConversionException e) {
+                assertThat(type).as("%s: %s", vector, e).isNotEqualTo(String.class);
+            }
+        });
     }
 }

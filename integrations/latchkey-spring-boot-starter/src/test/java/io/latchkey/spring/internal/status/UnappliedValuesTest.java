@@ -150,14 +150,15 @@ class UnappliedValuesTest {
     }
 
     @Test
-    void invalid_key_is_rejected_while_other_keys_of_the_release_apply() throws Exception {
+    void invalid_key_holds_back_the_other_keys_of_the_release() throws Exception {
         try (ConfigurableApplicationContext context = run("two")) {
             Delivery delivery = new Delivery(server, admin, "two");
             String status = delivery.of(Map.of("greeting", "servus", "pool.max", "many", "zone", "a"));
             assertThat(status).contains("\"refused\":1", "'pool.max'");
-            assertThat(refused(context)).containsOnlyKeys("two/pool.max");
-            assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("servus");
+            assertThat(refused(context)).containsOnlyKeys("two/greeting", "two/pool.max", "two/zone");
+            assertThat(context.getEnvironment().getProperty("greeting")).isNull();
             assertThat(delivery.of(Map.of("pool.max", "30"))).contains("\"applied\":1");
+            assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("servus");
             assertThat(refused(context)).isEmpty();
         }
     }
@@ -249,7 +250,7 @@ class UnappliedValuesTest {
             assertThat(context.getEnvironment().getProperty("heard"))
                     .as("rolled back")
                     .isNull();
-            assertThat(delivery.of(Map.of("pool.max", "30"))).contains("\"applied\":1");
+            assertThat(delivery.of(Map.of("pool.max", "30"))).contains("\"refused\":1");
             assertThat(delivery.of(Map.of("heard", "good"))).contains("\"applied\":1");
             assertThat(refused(context)).isEmpty();
         }
