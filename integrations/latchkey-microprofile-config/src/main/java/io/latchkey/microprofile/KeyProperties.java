@@ -15,23 +15,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key that ends in {@code
  * .properties} is a file whose properties are nested under the key's directory. Not thread-safe.
  */
 final class KeyProperties {
-    private static final Logger LOG = LoggerFactory.getLogger(KeyProperties.class);
+
     static final String FILE = ".properties";
-    private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
     /** As in {@code C:\\users}. */
     private static final Pattern BAD_ESCAPE =
             Pattern.compile("(?m)^(?!\\s*[#!])(?:[^\\\\\\n]|\\\\[^u\\n])*\\\\u(?![0-9a-fA-F]{4})");
 
-    private final String namespace;
-    private final @Nullable ConfigCipher cipher;
+    private final ConfigCipher cipher;
     private final Map<String, File> files = new HashMap<>();
 
     /** The files that are currently malformed, with the reason. */
@@ -51,13 +47,12 @@ final class KeyProperties {
      */
     private record File(String text, Properties content, Set<String> changed) {}
 
-    /** @param cipher decrypts values in files, or null to leave them encrypted */
-    KeyProperties(String namespace, @Nullable ConfigCipher cipher) {
-        this.cipher = cipher;
-        this.namespace = namespace;
+    /** @param cipher decrypts values in files, or null to refuse them */
+    KeyProperties(@Nullable ConfigCipher cipher) {
+        this.cipher = Objects.requireNonNullElse(cipher, ConfigCipher.NO_KEY);
     }
 
-    /** Converts all keys. A malformed file is logged and keeps its last valid content. */
+    /** Converts all keys. The result is unusable if a file is {@link #faulty}. */
     Map<String, String> read(Map<String, String> values) {
         Map<String, String> properties = new HashMap<>();
         Map<String, String> plain = new HashMap<>();
@@ -79,7 +74,7 @@ final class KeyProperties {
                 byKey.put(key, file.changed().stream().map(folder::concat).collect(Collectors.toSet()));
             } else {
                 String name = key.replace('/', '.');
-                plain.put(name, inOneLine(text));
+                plain.put(name, text);
                 names.put(key, Set.of(name));
                 byKey.put(key, Set.of(name));
             }
@@ -106,15 +101,6 @@ final class KeyProperties {
         return changed;
     }
 
-    /**
-     * Strips the newline that {@code echo 5s | latchkey put} leaves, which would make {@code 5s} an invalid
-     * duration. Multi-line values are unchanged.
-     */
-    private static String inOneLine(String text) {
-        Matcher line = ONE_LINE.matcher(text);
-        return line.matches() ? line.group(1) : text;
-    }
-
     private File file(String key, String text) {
         File known = files.get(key);
         if (known != null && known.text().equals(text)) {
@@ -127,9 +113,7 @@ final class KeyProperties {
             file = new File(text, now, begun ? difference(before, now) : now.stringPropertyNames());
             faulty.remove(key);
         } catch (IOException | IllegalArgumentException e) {
-            String instead = before.isEmpty() ? "the file is ignored" : "its last valid content stays in use";
-            LOG.warn("{}/{}{}: {}; {}", namespace, key, place(text), e.getMessage(), instead);
-            faulty.put(key, "cannot be parsed" + place(text));
+            faulty.put(key, "cannot be parsed" + place(text) + ": " + e.getMessage());
             file = new File(text, before, Set.of());
         }
         files.put(key, file);
@@ -139,9 +123,7 @@ final class KeyProperties {
     private Properties parse(String text) throws IOException {
         Properties content = new Properties();
         content.load(new StringReader(text));
-        if (cipher != null) {
-            content.replaceAll((name, value) -> decrypted(name, value, cipher));
-        }
+        content.replaceAll((name, value) -> decrypted(name, value, cipher));
         return content;
     }
 

@@ -3,8 +3,10 @@ package io.latchkey.microprofile;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigChange;
 import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.UnusedReason;
 import io.latchkey.client.ViewOptions;
@@ -16,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -51,12 +55,18 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private Set<String> refused = Set.of();
 
     private final PropertyReads reads = new PropertyReads();
-    /** The keys as last read. Guarded by the lock. */
+    /** Why the latest release is refused, by key. */
+    private volatile SortedMap<String, String> faults = new TreeMap<>();
+
+    private final CompletableFuture<Void> firstRead = new CompletableFuture<>();
+
+    /** The keys of the release in use. Guarded by the lock. */
     private Map<String, String> texts = Map.of();
     /** The keys whose last change is unconfirmed, with the reason. Guarded by the lock. */
     private final Map<String, String> doubts = new HashMap<>();
 
     private volatile @Nullable ConfigClient client;
+    private volatile boolean loaded;
     private volatile boolean closed;
 
     /**
@@ -70,15 +80,15 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         this.ordinal = Math.max(ORDINAL_MIN, ORDINAL - stronger);
         this.others = others;
         this.options = options;
-        this.reader = new KeyProperties(namespace, options.cipher());
+        this.reader = new KeyProperties(options.cipher());
     }
 
     /**
      * Loads the namespace and subscribes to its changes.
      *
-     * @param optional whether the application may start without the namespace, whose properties then appear once a
-     *     server is reachable
-     * @throws ServiceUnavailableException if a required namespace cannot be read
+     * @param optional whether the application may start if the namespace is empty or no server is reachable
+     * @throws ServiceUnavailableException if the namespace is denied, or is required and cannot be read
+     * @throws ConfigFormatException if a value is unusable
      * @throws IllegalStateException if a required namespace has no keys
      */
     NamespaceConfigSource open(boolean optional) {
@@ -90,7 +100,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                 throw new IllegalStateException("namespace " + namespace
                         + " in latchkey.namespaces has no keys; to allow this, write optional:" + namespace);
             }
-        } catch (ServiceUnavailableException e) {
+        } catch (ConnectTimeoutException e) {
             if (!optional) {
                 throw e;
             }
@@ -108,7 +118,11 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private void readFirst() {
         ConfigView view = follow(ConfigClient.connect(options));
         try {
-            read(view.readyUnlessStalled(options.requestTimeout()));
+            view.readyUnlessStalled(options.requestTimeout());
+            firstRead.join();
+            if (!faults.isEmpty()) {
+                throw new ConfigFormatException(this + " has unusable values: " + faults);
+            }
             view.grayKeys().stream()
                     .filter(key -> key.endsWith(KeyProperties.FILE))
                     .forEach(key -> compareWithPublished(view, key));
@@ -147,7 +161,15 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         } finally {
             turn.unlock();
         }
-        return connected.view(namespace, ViewOptions.defaults().withLastGood(), new Follower(), Runnable::run);
+        return connected.view(namespace, ViewOptions.defaults(), new Follower(), task -> {
+            try {
+                task.run();
+            } finally {
+                if (loaded) {
+                    firstRead.complete(null);
+                }
+            }
+        });
     }
 
     /** Updates the properties before returning, because the servers then consider the values applied. */
@@ -157,6 +179,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         @Override
         public void onReady(ConfigView all) {
             view = all;
+            loaded = true;
             read(all);
         }
 
@@ -171,9 +194,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private void read(ConfigView view) {
         turn.lock();
         try {
-            update(view);
-            Map<String, UnusedReason> reasons = new HashMap<>();
-            reader.faulty().forEach((key, fault) -> reasons.put(key, WhyUnused.REFUSED.because(fault)));
+            Map<String, UnusedReason> reasons = update(view);
             reader.changed()
                     .forEach((key, names) -> names.stream()
                             .flatMap(name -> others.stream()
@@ -194,11 +215,49 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         }
     }
 
-    private void update(ConfigView view) {
+    /** Applies the latest release unless a value is unusable. Returns the keys that it refuses, with the reasons. */
+    private Map<String, UnusedReason> update(ConfigView view) {
         Map<String, String> before = properties;
         Map<String, Set<String>> defined = reader.defined();
+        Set<String> all = view.keys();
         Map<String, String> now = view.snapshot();
-        properties = reader.read(now);
+        Map<String, String> next = reader.read(now);
+        SortedMap<String, String> found = new TreeMap<>(reader.faulty());
+        all.stream()
+                .filter(key -> key.endsWith(KeyProperties.FILE)
+                        && !now.containsKey(key)
+                        && view.getBytes(key).isPresent())
+                .forEach(key -> found.put(key, "is not valid UTF-8"));
+        Set<String> changed = new HashSet<>(texts.keySet());
+        changed.addAll(now.keySet());
+        changed.removeIf(key -> Objects.equals(texts.get(key), now.get(key)));
+        for (String key : changed) {
+            reader.defined().getOrDefault(key, Set.of()).stream()
+                    .flatMap(name -> reads.fault(name, next.getOrDefault(name, "")).stream())
+                    .findFirst()
+                    .ifPresent(fault -> found.putIfAbsent(key, fault));
+        }
+        if (!found.isEmpty() && !found.equals(faults)) {
+            LOG.warn("{} applies no changes until these values are corrected: {}", this, found);
+        }
+        faults = found;
+        Map<String, UnusedReason> reasons = new HashMap<>();
+        if (found.isEmpty()) {
+            properties = next;
+            updateDoubts(view, before, defined, now);
+            texts = now;
+        } else {
+            changed.forEach(key -> reasons.put(
+                    key, WhyUnused.REFUSED.because("held back because '" + found.firstKey() + "' is unusable")));
+            found.forEach((key, fault) -> reasons.put(key, WhyUnused.REFUSED.because(fault)));
+            doubts.keySet().removeAll(reasons.keySet());
+        }
+        return reasons;
+    }
+
+    /** @param defined the properties that each key defined before */
+    private void updateDoubts(
+            ConfigView view, Map<String, String> before, Map<String, Set<String>> defined, Map<String, String> now) {
         doubts.keySet().removeIf(key -> !view.hasGrayChanges() || !Objects.equals(texts.get(key), now.get(key)));
         Set<String> keys = new HashSet<>(view.grayKeys());
         if (view.hasGrayChanges()) {
@@ -211,7 +270,6 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                     .findFirst()
                     .ifPresent(reason -> doubts.put(key, reason));
         }
-        texts = now;
     }
 
     /** After a start with a gray file, only the properties that differ from the published file count as changed. */
@@ -262,7 +320,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     public @Nullable String getValue(String name) {
         String value = properties.get(name);
         if (value != null) {
-            reads.add(name);
+            reads.add(name, value);
         }
         return value;
     }

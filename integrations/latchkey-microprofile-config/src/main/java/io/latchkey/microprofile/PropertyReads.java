@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds changes with which a new instance may fail to start. MicroProfile Config passes neither the type nor the default
- * of a read to a source, so the type is inferred from the previous value. Thread-safe.
+ * Finds changes with which a new instance may fail to start. A type that {@link TypedReads} has observed is certain.
+ * MicroProfile Config reveals neither other types nor the default of a read, so those are inferred from the previous
+ * value. Thread-safe.
  */
 final class PropertyReads {
     private static final int NAMES_MAX = 10_000;
@@ -24,17 +25,26 @@ final class PropertyReads {
                     "a duration",
                     Pattern.compile("\\d+(ms|s|m|h|d)|(?i)P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?")));
 
-    private final Set<String> names = ConcurrentHashMap.newKeySet();
+    /** The properties that were read, with their observed types. */
+    private final Map<String, Set<Class<?>>> names = new ConcurrentHashMap<>();
 
-    void add(String name) {
-        if (!names.contains(name) && names.size() < NAMES_MAX) {
-            names.add(name);
+    void add(String name, String value) {
+        if (names.containsKey(name) || names.size() < NAMES_MAX) {
+            TypedReads.onLookup(value, names.computeIfAbsent(name, _ -> ConcurrentHashMap.newKeySet()));
         }
+    }
+
+    /** Returns why a read that has succeeded would fail with this value. Expressions are not evaluated. */
+    Optional<String> fault(String name, String value) {
+        return names.getOrDefault(name, Set.of()).stream()
+                .filter(type -> !value.contains("${") && !TypedReads.converts(type, value))
+                .findFirst()
+                .map(type -> "'" + name + "' cannot be converted to " + type.getSimpleName());
     }
 
     /** Returns why the change of a property may break a reader. An empty value counts as a deletion. */
     Optional<String> doubt(String name, @Nullable String before, @Nullable String after) {
-        if (before == null || before.isEmpty() || !names.contains(name)) {
+        if (before == null || before.isEmpty() || !names.containsKey(name)) {
             return Optional.empty();
         } else if (after == null || after.isEmpty()) {
             return Optional.of("'" + name + "' was read, and a new instance may require a value");

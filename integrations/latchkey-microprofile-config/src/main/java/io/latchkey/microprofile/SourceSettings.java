@@ -2,6 +2,8 @@ package io.latchkey.microprofile;
 
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigCipher;
+import io.latchkey.protocol.ClientVariables;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -33,6 +35,7 @@ record SourceSettings(
     private static final List<String> NAMES = Stream.of(
                     "cipher.key",
                     "cipher.key-file",
+                    "cipher.passthrough",
                     "connect-timeout",
                     "failover-file",
                     "namespaces",
@@ -92,6 +95,8 @@ record SourceSettings(
 
     /** Ignoring a misspelled setting could silently turn off TLS. */
     private static void rejectUnknown(Set<String> names) {
+        ClientVariables.rejectMisspelled(
+                names, NAMES.stream().map(SourceSettings::variable).toList());
         for (String name : names) {
             String setting = PROFILE.matcher(name).replaceFirst("");
             // SmallRye also lists each variable in the form of a property.
@@ -134,14 +139,17 @@ record SourceSettings(
     }
 
     private void decrypt(ClientOptions.Builder options, @Nullable String key, @Nullable String file) {
-        if (key != null && file != null) {
+        boolean passthrough = Boolean.parseBoolean(text("cipher.passthrough"));
+        if (key != null ? file != null || passthrough : file != null && passthrough) {
             throw new IllegalArgumentException(
-                    "latchkey.cipher.key and latchkey.cipher.key-file are mutually exclusive");
+                    "latchkey.cipher.key, latchkey.cipher.key-file and latchkey.cipher.passthrough are mutually exclusive");
         }
         if (key != null) {
             decrypt(options, AesCipher.of(key));
         } else if (file != null) {
             decrypt(options, AesCipher.of(Path.of(file)));
+        } else if (passthrough) {
+            options.cipher(ConfigCipher.PASSTHROUGH);
         }
     }
 

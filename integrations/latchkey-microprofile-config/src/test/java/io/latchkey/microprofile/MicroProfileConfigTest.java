@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helidon.config.mp.MpConfigProviderResolver;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigRelease;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.protocol.AccessToken;
 import io.latchkey.test.LatchkeyServer;
@@ -15,6 +16,7 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigProviderResolver;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
@@ -89,6 +92,7 @@ class MicroProfileConfigTest {
         return new SmallRyeConfigBuilder()
                 .addDefaultInterceptors()
                 .addDefaultSources()
+                .addDiscoveredConverters()
                 .addDiscoveredSources()
                 .withSources(new PropertiesConfigSource(file, "application.properties", 250))
                 .build();
@@ -109,7 +113,7 @@ class MicroProfileConfigTest {
     }
 
     @Test
-    void denied_namespace_fails_startup_unless_optional_and_loads_once_granted() throws Exception {
+    void denied_namespace_fails_startup_even_if_optional() throws Exception {
         try (LatchkeyServer secured = LatchkeyServer.started()) {
             secured.configClient("admin")
                     .publish("shop/limit", "500")
@@ -123,38 +127,52 @@ class MicroProfileConfigTest {
             };
             assertThatThrownBy(() -> config("shop", settings)).hasMessageContaining("read config:shop");
 
-            SmallRyeConfig config = config("optional:shop", settings);
-            secured.setRole("shop", "read shop/");
-            await(config, "limit", "500");
-            close(config);
+            assertThatThrownBy(() -> config("optional:shop", settings)).hasMessageContaining("read config:shop");
+            settings[settings.length - 1] =
+                    AccessToken.of("abcdefgh", "x".repeat(43)).text();
+            assertThatThrownBy(() -> config("optional:shop", settings)).hasMessageContaining("authentication failed");
         }
     }
 
     @Test
-    void optional_namespace_loads_once_its_token_file_is_replaced(@TempDir Path volume) throws Exception {
-        try (LatchkeyServer secured = LatchkeyServer.started()) {
-            secured.configClient("admin")
-                    .publish("shop/limit", "500")
-                    .toCompletableFuture()
-                    .join();
-            secured.addUser("ann", "correct horse", "admin");
-            secured.setRole("anonymous");
-            secured.setRole("shop", "read shop/");
-            Path file = Files.writeString(
-                    volume.resolve("token"),
-                    AccessToken.of("abcdefgh", "x".repeat(43)).text());
-            SmallRyeConfig config = config(
-                    "optional:shop",
-                    "latchkey.servers",
-                    secured.connectString(),
-                    "latchkey.connect-timeout",
-                    "2s",
-                    "latchkey.token-file",
-                    file.toString());
-            Files.writeString(file, secured.addToken("shop", "shop"));
-            await(config, "limit", "500");
-            close(config);
-        }
+    void release_that_a_typed_read_would_fail_on_is_refused_as_a_whole() throws Exception {
+        admin.release()
+                .put("whole/max", "20")
+                .put("whole/pin", "1234")
+                .publish()
+                .toCompletableFuture()
+                .join();
+        Config config = config("whole");
+        assertThat(config.getValue("max", int.class)).isEqualTo(20);
+        assertThat(config.getValue("pin", String.class)).isEqualTo("1234");
+        admin.release()
+                .put("whole/max", "many")
+                .put("whole/pin", "text")
+                .publish()
+                .toCompletableFuture()
+                .join();
+        awaitDelivery("whole", "held back because 'max' is unusable");
+        assertThat(config.getValue("max", int.class)).isEqualTo(20);
+        assertThat(config.getValue("pin", String.class)).isEqualTo("1234");
+        publish("whole/max", "30");
+        await(config, "pin", "text");
+        assertThat(config.getValue("max", int.class)).isEqualTo(30);
+        close(config);
+    }
+
+    @Test
+    void ciphertext_without_a_key_fails_startup_unless_it_is_passed_through() throws Exception {
+        publish("sealed/db.properties", "password={cipher}AAAA");
+        assertThatThrownBy(() -> config("optional:sealed")).hasMessageContaining("no encryption key");
+        Config config = config("sealed", "latchkey.cipher.passthrough", "true");
+        assertThat(config.getValue("password", String.class)).isEqualTo("{cipher}AAAA");
+        close(config);
+    }
+
+    @Test
+    void misspelled_variable_fails_startup() {
+        assertThatThrownBy(() -> withVariable("LATCHKEY_SNAPSHOTS_DIR"))
+                .hasMessageContaining("rename it to LATCHKEY_SNAPSHOT_DIR");
     }
 
     @Test
@@ -223,7 +241,7 @@ class MicroProfileConfigTest {
                 .toCompletableFuture()
                 .join();
         Config config = config("typed");
-        assertThat(config.getValue("threads", int.class)).isEqualTo(4);
+        assertThat(config.getValue("threads", short.class)).isEqualTo((short) 4);
         assertThat(config.getValue("url", String.class)).isEqualTo("x");
         startGray("typed", "{'key': 'threads', 'value': '8x'}, {'key': 'a.properties', 'delete': true}");
         awaitDelivery("typed", "'threads' is no longer an integer");
@@ -331,9 +349,7 @@ class MicroProfileConfigTest {
             "2m"
         };
         close(config("kept", more));
-        while (!Files.exists(dir.resolve("config%2Fkept.snapshot"))) {
-            LockSupport.parkNanos(1_000_000);
-        }
+
         server.stop();
         more[more.length - 1] = "0.2s";
         SmallRyeConfig config = config("kept", more);
@@ -343,7 +359,8 @@ class MicroProfileConfigTest {
         server.start();
         publish("kept/word", "{cipher}AAAA");
         publish("kept/more", "1");
-        await(config, "more", "1");
+        awaitDelivery("kept", "held back because 'word'");
+        assertThat(config.getOptionalValue("more", String.class)).isEmpty();
         assertThat(config.getValue("word", String.class))
                 .as("the last good one")
                 .isEqualTo("hello");
@@ -353,7 +370,7 @@ class MicroProfileConfigTest {
     @Test
     void values_are_read_as_utf_8_and_single_lines_lose_the_trailing_newline() throws Exception {
         publish("texts/a.properties", "in-file=Grüße 你好");
-        publish("texts/b.properties", "# C:\\users\ndir=C:\\users");
+
         publish("texts/wait", "PT5S\n");
         publish("texts/lines", "one\ntwo\n");
         SmallRyeConfig config = config("texts");
@@ -361,6 +378,8 @@ class MicroProfileConfigTest {
         assertThat(config.getValue("wait", Duration.class)).isEqualTo(Duration.ofSeconds(5));
         assertThat(config.getValue("lines", String.class)).isEqualTo("one\ntwo\n");
         close(config);
+        publish("texts/b.properties", "# C:\\users\ndir=C:\\users");
+        assertThatThrownBy(() -> config("texts")).hasMessageContaining("cannot be parsed, line 2");
     }
 
     @Test
@@ -476,5 +495,47 @@ class MicroProfileConfigTest {
         assertThatThrownBy(() -> config("orders", "latchkey.user", "ann")).hasMessageContaining("latchkey.password");
         assertThat(StreamSupport.stream(config("").getConfigSources().spliterator(), false))
                 .noneMatch(NamespaceConfigSource.class::isInstance);
+    }
+
+    /** The framework converts, so it may reject a value of the shared table, but must not give it another meaning. */
+    @Test
+    void values_match_the_conversions_of_all_clients() throws Exception {
+        JsonObject table = new JsonObject(Files.readString(Path.of("../../testing/conversion-vectors.json")));
+        Map<String, Class<?>> types = Map.of(
+                "text",
+                String.class,
+                "integer",
+                Long.class,
+                "number",
+                Double.class,
+                "boolean",
+                Boolean.class,
+                "milliseconds",
+                Duration.class);
+        Map<String, JsonObject> vectors = new TreeMap<>();
+        ConfigRelease release = admin.release();
+        types.keySet()
+                .forEach(type -> table.getJsonArray(type).stream()
+                        .map(JsonObject.class::cast)
+                        .filter(vector -> vector.containsKey("value") && vector.containsKey("result"))
+                        .forEach(vector -> vectors.put(type + ".k" + vectors.size(), vector)));
+        vectors.forEach((key, vector) -> release.put("vectors/" + key, vector.getString("value")));
+        release.publish().toCompletableFuture().join();
+        Config config = config("vectors");
+        vectors.forEach((key, vector) -> {
+            Class<?> type = types.get(key.substring(0, key.indexOf('.')));
+            Object expected = type == Double.class ? vector.getDouble("result") : vector.getValue("result");
+            try {
+                Object actual = type == String.class
+                        ? config.getOptionalValue(key, String.class).orElse("")
+                        : config.getValue(key, type);
+                assertThat(actual instanceof Duration time ? time.toMillis() : actual)
+                        .as("%s", vector)
+                        .hasToString(expected.toString());
+            } catch (IllegalArgumentException e) {
+                assertThat(type).as("%s: %s", vector, e).isNotEqualTo(String.class);
+            }
+        });
+        close(config);
     }
 }
