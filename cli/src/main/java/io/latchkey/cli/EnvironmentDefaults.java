@@ -1,15 +1,18 @@
 package io.latchkey.cli;
 
 import io.latchkey.cli.support.PortDiscovery;
+import io.latchkey.protocol.ClientVariables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 
 /** Supplies option defaults from the environment, as documented in the help. */
 final class EnvironmentDefaults implements IDefaultValueProvider {
@@ -52,6 +55,12 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
             Map.entry("--admin-key-file", List.of("LATCHKEY_ADMIN_KEY_FILE")),
             Map.entry(AUTHOR, List.of("LATCHKEY_AUTHOR", "USER", "LOGNAME", "USERNAME")));
 
+    private static final List<String> KNOWN = Stream.concat(
+                    VARIABLES.values().stream().flatMap(List::stream),
+                    Stream.of("LATCHKEY_TOKEN", "LATCHKEY_CIPHER_KEY", "LATCHKEY_CIPHER_KEY_FILE"))
+            .sorted()
+            .toList();
+
     /** The candidate locations of the user's configuration, each with its relative path. */
     private static final List<Map.Entry<String, String>> HOMES = List.of(
             Map.entry("XDG_CONFIG_HOME", "latchkey"),
@@ -83,11 +92,22 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
             return null;
         }
         String name = option.longestName();
+        if (VARIABLES.containsKey(name)) {
+            rejectMisspelledVariables(option);
+        }
         if (CONFLICTING_OPTIONS.getOrDefault(name, List.of()).stream().anyMatch(typed::contains)) {
             return null;
         }
         String variable = variableOf(name);
         return variable == null ? otherwise(name) : valueOf(variable, name);
+    }
+
+    private void rejectMisspelledVariables(OptionSpec option) {
+        try {
+            ClientVariables.rejectMisspelled(environment.keySet(), KNOWN);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(option.command().commandLine(), e.getMessage());
+        }
     }
 
     /** Returns the variable that supplies an option's default, or null. */

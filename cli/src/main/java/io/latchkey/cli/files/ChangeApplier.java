@@ -107,7 +107,10 @@ final class ChangeApplier {
         if (contents.size() < values.size()) {
             return;
         }
-        rejectionExitCode = check == null ? 0 : check.run(files, contents, progress);
+        // A single key without a value leaves nothing to check, and its gray value must go regardless.
+        rejectionExitCode = check == null || (files instanceof FileMirror && values.isEmpty())
+                ? 0
+                : check.run(files, contents, progress);
         if (rejectionExitCode == 0) {
             rejection = "";
             accepted = contents;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decrypts what the Java client does: a value that starts with {@code {cipher}}, and such values inside documents.
  *
- * @param cipher null leaves all values unchanged
+ * @param cipher null for passthrough, which leaves all bytes unchanged
  */
 record FileDecryptor(@Nullable ConfigCipher cipher) {
     private static final String KEY = "LATCHKEY_CIPHER_KEY";
@@ -37,7 +37,7 @@ record FileDecryptor(@Nullable ConfigCipher cipher) {
             if (fromFile) {
                 return new FileDecryptor(AesCipher.of(keyFile == null ? Path.of(file) : keyFile));
             }
-            return new FileDecryptor(key.isEmpty() ? null : AesCipher.of(key));
+            return new FileDecryptor(key.isEmpty() ? ConfigCipher.NO_KEY : AesCipher.of(key));
         } catch (IllegalArgumentException e) {
             throw new CliException((fromFile ? "" : "cannot read a key from " + KEY + ": ") + e.getMessage());
         }

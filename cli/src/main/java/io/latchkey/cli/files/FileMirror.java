@@ -11,17 +11,16 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * One file that mirrors one key. It creates no other files, so several can share a directory, which need not be
- * writable if the file is.
+ * One file that mirrors one key. Several can share a directory, which need not be writable if the file is.
  */
 final class FileMirror implements MirroredFiles {
     private final Path file;
     private final String key;
-    /** Whether the file is created for a gray release, and must therefore be deleted with its key. */
-    private boolean provisional;
+    final GrayUndo undo;
 
     /** @param key the key within the values */
-    FileMirror(Path file, String key) {
+    FileMirror(Path file, String key, GrayUndo undo) {
+        this.undo = undo;
         this.file = file;
         this.key = key;
     }
@@ -32,14 +31,6 @@ final class FileMirror implements MirroredFiles {
 
     String key() {
         return key;
-    }
-
-    boolean isProvisional() {
-        return provisional;
-    }
-
-    void setProvisional(boolean provisional) {
-        this.provisional = provisional;
     }
 
     @Override
@@ -67,14 +58,14 @@ final class FileMirror implements MirroredFiles {
         return false;
     }
 
-    /** Leaves the file unchanged if the key is absent, unless it is provisional. */
+    /** Leaves the file unchanged if the key is absent, unless a gray release has created it. */
     @Override
     public List<String> update(SortedMap<String, FileContent> values) throws IOException {
         FileContent value = values.get(key);
-        if (value == null && provisional) {
+        if (value == null && undo.wasAbsent()) {
             List<String> deleted = isEmpty() ? List.of() : List.of(file.toString());
             RetryingFileOps.delete(file);
-            provisional = false;
+
             return deleted;
         } else if (value == null) {
             return List.of();

@@ -28,14 +28,13 @@ import picocli.CommandLine.Parameters;
                     + " --check or --exec fails, it reports the change as refused. When it stops, it replaces gray values with the published"
                     + " ones. With --once, it writes only published values and is not an instance.",
             "With an encryption key, it decrypts {cipher} values, also inside YAML, JSON and properties files, and"
-                    + " makes their files readable only by the owner. If a value cannot be decrypted, it reports the"
+                    + " makes their files readable only by the owner. If a value cannot be decrypted, or there is no key, it reports the"
                     + " change as refused and all files stay unchanged."
         },
         footer = {
-            "  latchkey sync nginx /etc/nginx/conf.d --exec 'nginx -t && nginx -s reload'",
+            "  latchkey sync nginx /etc/nginx --check 'nginx -t -c $$LATCHKEY_STAGED/nginx.conf' --exec 'nginx -s reload'",
             "  latchkey sync orders conf --exec 'kill -HUP $(cat /run/orders.pid)'   signal a process",
             "  latchkey sync orders conf --exec 'systemctl reload orders'",
-            "  latchkey sync nginx /etc/nginx --check 'nginx -t -c $$LATCHKEY_STAGED/nginx.conf'",
             "  latchkey sync orders/app.yaml /etc/orders/app.yaml                    one key in one file",
             "  latchkey sync orders/tls/ /etc/tls --once       for example in an init container"
         })
@@ -102,13 +101,23 @@ public final class SyncCommand extends ClientCommand {
             names = "--cipher-key-file",
             paramLabel = "FILE",
             description = "File with the Base64 keys that decrypt {cipher} values, one per line. Default:"
-                    + " $$LATCHKEY_CIPHER_KEY_FILE or the keys in $$LATCHKEY_CIPHER_KEY, then no decryption.")
+                    + " $$LATCHKEY_CIPHER_KEY_FILE or the keys in $$LATCHKEY_CIPHER_KEY.")
     private @Nullable Path cipherKeyFile;
+
+    @Option(
+            names = "--cipher-passthrough",
+            description = "Write {cipher} values unchanged, for an application that decrypts them itself.")
+    private boolean cipherPassthrough;
 
     @Override
     protected int run() throws InterruptedException {
         KeyName source = KeyName.parsePrefix(namespace);
-        FileDecryptor decryptor = FileDecryptor.of(cipherKeyFile, context().environment());
+        if (cipherPassthrough && cipherKeyFile != null) {
+            throw usageError("--cipher-key-file and --cipher-passthrough are mutually exclusive");
+        }
+        FileDecryptor decryptor = cipherPassthrough
+                ? new FileDecryptor(null)
+                : FileDecryptor.of(cipherKeyFile, context().environment());
         InstanceSubscription subscription = new InstanceSubscription(
                 new KeyName(source.namespace(), source.key().replaceFirst("/$", "")),
                 application,

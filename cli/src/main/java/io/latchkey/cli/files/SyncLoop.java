@@ -104,7 +104,7 @@ final class SyncLoop {
             if (subscription.isNamespaceMissing()) {
                 throw new CliException("namespace '" + target.from().namespace() + "' not found");
             }
-            changes.apply(target.open(), target.values(subscription), subscription::reportStopping);
+            target.apply(changes, target.open(), subscription, subscription::reportStopping);
             InstanceSubscription.Status status = changes.status(target.from().key(), HOOK_WAIT);
             while (status.pending()) {
                 subscription.reportStopping();
@@ -239,7 +239,13 @@ final class SyncLoop {
     }
 
     private int applyOnce(MirroredFiles mirror, ChangeApplier applier) throws IOException, InterruptedException {
-        if (subscription.isNamespaceMissing()) {
+        if (target.mayBeGray() && target.isAbsentKey(subscription)) {
+            target.apply(applier, mirror, subscription, () -> {});
+            int exitCode = applier.awaitExitCode();
+            notes.accept(
+                    target.source() + " not found" + (exitCode == 0 ? "; removed its gray value from the file" : ""));
+            return exitCode == 0 ? ExitCode.NOT_FOUND : exitCode;
+        } else if (subscription.isNamespaceMissing()) {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "namespace '" + target.from().namespace() + "' not found; the files are unchanged");
@@ -247,7 +253,7 @@ final class SyncLoop {
                 && !KeyName.parsePrefix(target.source()).key().isEmpty()) {
             throw notFound();
         }
-        applier.apply(mirror, target.values(subscription), () -> {});
+        target.apply(applier, mirror, subscription, () -> {});
         return applier.awaitExitCode();
     }
 
@@ -257,7 +263,7 @@ final class SyncLoop {
 
     private void apply(ApiClient client, MirroredFiles mirror, ChangeApplier applier)
             throws IOException, InterruptedException {
-        boolean deleted = subscription.isNamespaceMissing() && !mirror.isEmpty();
+        boolean deleted = subscription.isNamespaceMissing() && !mirror.isEmpty() && !target.mayBeGray();
         if (deleted && !deletionReported) {
             notes.accept("namespace '" + target.from().namespace()
                     + "' was deleted; the files stay unchanged until it is restored");
@@ -268,9 +274,10 @@ final class SyncLoop {
         }
         grayInFiles |= subscription.hasGrayChanges();
         try {
-            applier.apply(
+            target.apply(
+                    applier,
                     mirror,
-                    target.values(subscription),
+                    subscription,
                     () -> subscription.report(client, InstanceSubscription.Status.PENDING));
             grayInFiles &= subscription.hasGrayChanges() || applier.isRejecting();
         } catch (IOException | CliException e) {

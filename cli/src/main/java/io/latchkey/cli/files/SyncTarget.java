@@ -30,8 +30,6 @@ final class SyncTarget implements AutoCloseable {
     /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
 
-    /** The single file's content before a gray release, or null once the key has a published value. */
-    private byte @Nullable [] beforeGray;
     /** Null until the directory has been created. */
     private @Nullable FolderLock lock;
 
@@ -75,7 +73,7 @@ final class SyncTarget implements AutoCloseable {
      *
      * @return false if it can still become either, so that opening would leave a directory where a key's file belongs
      */
-    boolean resolve(ApiClient client, InstanceSubscription subscription) throws InterruptedException {
+    boolean resolve(ApiClient client, InstanceSubscription subscription) throws IOException, InterruptedException {
         KeyName name = KeyName.parsePrefix(source);
         String key = lastSegment();
         if (single != null || key.isEmpty()) {
@@ -94,7 +92,8 @@ final class SyncTarget implements AutoCloseable {
         } else if (suffixes.contains("") || !DirectoryMirror.exists(dir)) {
             from = new KeyName(
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
-            single = new FileMirror(singleFile().toAbsolutePath(), key);
+            Path file = singleFile().toAbsolutePath();
+            single = new FileMirror(file, key, new GrayUndo(file, notes));
         }
         return true;
     }
@@ -134,24 +133,37 @@ final class SyncTarget implements AutoCloseable {
             }
         });
         if (single != null) {
-            revertUnpublished(single, values, subscription.isGray(from.key() + single.key()));
+            byte[] beforeGray = single.undo.content();
+            if (values.isEmpty() && beforeGray != null) {
+                values.put(single.key(), beforeGray);
+            } else if (!values.isEmpty() && subscription.isGray(from.key() + single.key())) {
+                single.undo.begin();
+            }
         }
         return values;
     }
 
-    /** The file of an absent key is left unchanged, so it would keep the value of a gray release that has ended. */
-    private void revertUnpublished(FileMirror mirror, SortedMap<String, byte[]> values, boolean gray)
-            throws IOException {
-        if (values.isEmpty()) {
-            if (beforeGray != null) {
-                values.put(mirror.key(), beforeGray);
-            }
-        } else if (!gray) {
-            beforeGray = null;
-            mirror.setProvisional(false);
-        } else if (beforeGray == null && !mirror.isProvisional()) {
-            mirror.setProvisional(mirror.isEmpty());
-            beforeGray = mirror.isProvisional() ? null : Files.readAllBytes(mirror.file());
+    /** Returns whether the source is a key without a value. */
+    boolean isAbsentKey(InstanceSubscription subscription) {
+        return single != null && !subscription.values().containsKey(from.key() + single.key());
+    }
+
+    /** Returns whether the single file may have a gray value, possibly from a process that has crashed. */
+    boolean mayBeGray() {
+        return single != null && single.undo.isPending();
+    }
+
+    /** Applies the values of the subscription to the files. */
+    void apply(
+            ChangeApplier applier,
+            MirroredFiles mirror,
+            InstanceSubscription subscription,
+            StagedCheck.Progress progress)
+            throws IOException, InterruptedException {
+        applier.apply(mirror, values(subscription), progress);
+        boolean absent = isAbsentKey(subscription);
+        if (single != null && !applier.isRejecting() && (absent || !subscription.isGray(from.key() + single.key()))) {
+            single.undo.end(!absent);
         }
     }
 

@@ -557,6 +557,50 @@ class SyncCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void next_start_undoes_a_gray_release_that_was_aborted_after_a_crash(boolean existed) throws Exception {
+        Path running = Files.createDirectory(dir.resolve("running"));
+        Path crashed = Files.createDirectory(dir.resolve("crashed"));
+        if (existed) {
+            Files.writeString(running.resolve("motd"), "by the installation");
+        }
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            server.runOk("gray", "start", "web/motd", "gray", "--label", "zone=a");
+            BackgroundCommand sync = new BackgroundCommand(
+                    "sync", "web/motd", running.toString(), "--label", "zone=a", "--api", server.api());
+            try {
+                sync.awaitOutput("motd" + System.lineSeparator());
+                try (Stream<Path> files = Files.list(running)) { // What SIGKILL would leave.
+                    for (Path file : files.toList()) {
+                        Files.copy(file, crashed.resolve(file.getFileName()));
+                    }
+                }
+            } finally {
+                sync.stop();
+            }
+            assertThat(crashed.resolve("motd")).hasContent("gray");
+            server.runOk("gray", "abort", "web", "1");
+
+            CliRun restart =
+                    server.run("sync", "web/motd", crashed.toString(), "--once", "--check", "test -s $LATCHKEY_STAGED");
+            assertThat(restart.exitCode()).as(restart.err()).isEqualTo(ExitCode.NOT_FOUND);
+            assertThat(crashed.toFile().list()).hasSize(existed ? 1 : 0);
+            if (existed) {
+                assertThat(crashed.resolve("motd")).hasContent("by the installation");
+            }
+        }
+    }
+
+    @Test
+    void misspelled_variable_is_a_usage_error() {
+        CliRun run = CliRun.withEnvironment(
+                Map.of("LATCHKEY_TOKENFILE", "x", "LATCHKEY_PORT", "1"), "sync", "web", dir.toString());
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).contains("rename it to LATCHKEY_TOKEN_FILE");
+    }
+
     @Test
     void single_key_can_be_synchronized_to_a_single_file() throws Exception {
         Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");

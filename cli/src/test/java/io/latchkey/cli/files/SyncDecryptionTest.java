@@ -66,8 +66,12 @@ class SyncDecryptionTest {
             assertThat(server.runOk(once)).as("changed files").isEmpty();
             assertThat(mode(file)).isEqualTo("rwx------");
 
-            server.runOk("sync", source, conf.toString(), "--once");
-            assertThat(file).as("without a key").content().isEqualTo(published);
+            CliRun withoutKey = server.run("sync", source, conf.toString(), "--once");
+            assertThat(withoutKey.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(withoutKey.err()).contains("no encryption key");
+            assertThat(file).content().isEqualTo("tiger1");
+            server.runOk("sync", source, conf.toString(), "--once", "--cipher-passthrough");
+            assertThat(file).content().isEqualTo(published);
             widen(file);
             server.runOk(once);
             assertThat(mode(file)).isEqualTo("rwx------");
