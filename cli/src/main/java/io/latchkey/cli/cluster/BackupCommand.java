@@ -11,10 +11,6 @@ import io.latchkey.cli.support.HttpClients;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.server.backup.Backup;
 import io.latchkey.server.backup.OfflineServerData;
-import io.latchkey.server.settings.IoErrorMessages;
-import io.latchkey.zab.platform.DirectorySync;
-import io.latchkey.zab.platform.FilePermissions;
-import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.DataTree;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -26,17 +22,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +66,7 @@ public final class BackupCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "FILE",
             description =
-                    "Destination file, which replaces an existing backup. For an existing directory, the file name"
+                    "Destination file, which replaces an existing backup unless that may be more complete. For an existing directory, the file name"
                             + " includes the time. '-' writes to standard output.")
     private Path named = Path.of("");
 
@@ -103,6 +94,11 @@ public final class BackupCommand extends PrintingCommand {
             description = "That server's journal directory, if it is separate.")
     private @Nullable Path logDir;
 
+    @Option(
+            names = "--allow-incomplete",
+            description = "With --data-dir: if the journal has lost its end, save what remains instead of failing.")
+    private boolean allowIncomplete;
+
     @Mixin
     private final ApiOptions api = new ApiOptions();
 
@@ -117,11 +113,14 @@ public final class BackupCommand extends PrintingCommand {
         if (keep != null && !Files.isDirectory(named)) {
             throw usageError("--keep requires an existing directory, but " + named + " is not one");
         }
-        if (withoutLeader && keep != null) {
-            throw usageError(
-                    "--without-leader cannot be combined with --keep, which could delete a more complete backup");
+        if (allowIncomplete && dataDir == null) {
+            throw usageError("--allow-incomplete requires --data-dir");
         }
-        return named.toString().equals("-") ? writeToStdout() : save(new BackupTarget(named, Instant.now()));
+        if ((withoutLeader || allowIncomplete) && keep != null) {
+            throw usageError((withoutLeader ? "--without-leader" : "--allow-incomplete")
+                    + " cannot be combined with --keep, which could delete a more complete backup");
+        }
+        return named.toString().equals("-") ? writeToStdout() : save(new BackupTarget(named, keep, Instant.now()));
     }
 
     /** Opens the destination of a backup, discarding the result of an earlier attempt. */
@@ -129,7 +128,8 @@ public final class BackupCommand extends PrintingCommand {
         OutputStream open() throws IOException;
     }
 
-    private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
+    /** Returns whether the backup may lack acknowledged writes. */
+    private boolean fetch(Path file, Opener opener) throws IOException, InterruptedException {
         if (dataDir == null) {
             Download download = new Download(file, opener, this::printNote);
             adminKey.send(
@@ -138,22 +138,27 @@ public final class BackupCommand extends PrintingCommand {
                     "/cluster/backup" + (withoutLeader ? "?withoutLeader=true" : ""),
                     Map.of(Backup.CONFIRM_HEADER, "true"),
                     null);
-            if (download.hasHeader(Backup.LEADERLESS_HEADER)) {
+            boolean leaderless = download.hasHeader(Backup.LEADERLESS_HEADER);
+            if (leaderless) {
                 printNote(
                         "WARNING: the server has no leader, so this backup may lack the latest writes, and may contain"
                                 + " writes that were never acknowledged");
             }
-            return;
+            return leaderless;
         }
         OfflineServerData data = OfflineServerData.read(dataDir, logDir);
         DataTree tree = data.latestTree(this::printNote, false);
         String lostTail = data.problem();
-        if (lostTail != null) {
+        if (lostTail != null && !allowIncomplete) {
+            throw new IOException("no backup was saved, because it may lack acknowledged writes: " + lostTail
+                    + ". Use the data directory of another server. If this is the only copy, add --allow-incomplete");
+        } else if (lostTail != null) {
             printNote("WARNING: this backup may lack acknowledged writes: " + lostTail);
         }
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
             Backup.write(tree, out);
         }
+        return lostTail != null;
     }
 
     /** Reports the stored backup for monitoring. The backup is usable even if this fails. */
@@ -179,6 +184,7 @@ public final class BackupCommand extends PrintingCommand {
             try (InputStream in = spool.read()) {
                 tree = Backup.read(in, "the downloaded backup");
             }
+            restrictRedirectedOutput();
             try (InputStream in = spool.read();
                     OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
                 in.transferTo(out);
@@ -191,15 +197,37 @@ public final class BackupCommand extends PrintingCommand {
         return ExitCode.OK;
     }
 
+    /** A shell creates the file of a redirection with its own umask. */
+    private void restrictRedirectedOutput() {
+        Path stdout = Path.of("/dev/stdout");
+        try {
+            if (Files.isRegularFile(stdout)) {
+                Files.setPosixFilePermissions(stdout, PosixFilePermissions.fromString("rw-------"));
+            }
+        } catch (IOException e) {
+            printNote("WARNING: cannot make the backup readable only by its owner: " + e.getMessage());
+        }
+    }
+
     private int save(BackupTarget target) throws IOException, InterruptedException {
         DataTree tree;
         boolean replaces = Files.exists(target.file);
+        Path partial = target.begin();
         try {
-            Path partial = target.begin();
-            fetch(partial, () -> Files.newOutputStream(partial));
-            tree = target.finish();
+            // Without CREATE, because a file that is created here would be readable by others.
+            boolean incomplete = fetch(
+                    partial,
+                    () -> Files.newOutputStream(
+                            partial, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
+            tree = Backup.read(partial);
+            if (incomplete) {
+                target.requireNewFile();
+            } else if (dataDir != null) { // A stopped server cannot know how far it is behind.
+                target.requireNoLaterBackup(tree.zxid());
+            }
+            target.finish(partial);
         } finally {
-            target.abandon();
+            BackupTarget.abandon(partial);
         }
         if (dataDir == null) {
             confirm();
@@ -207,7 +235,7 @@ public final class BackupCommand extends PrintingCommand {
         if (replaces) {
             printNote("replaced the existing backup; to retain older backups, specify a directory");
         }
-        List<Path> old = keep == null ? List.of() : target.retainNewest(keep);
+        List<Path> old = target.deleteOutdated();
         long bytes = Files.size(target.file);
         ObjectNode json = ApiClient.object()
                 .put("file", target.file.toString())
@@ -220,117 +248,6 @@ public final class BackupCommand extends PrintingCommand {
                 tree.nodeCount(), tree.zxid(), target.file, (bytes + 1023) >> 10)));
         old.forEach(path -> lines.add("deleted " + path));
         return print(new CommandResult(json, lines));
-    }
-
-    /**
-     * The destination of a backup: a named file, or a directory in which each backup gets a generated name. The file is
-     * renamed into place only after verification and is readable only by its owner.
-     */
-    private static final class BackupTarget {
-        private static final DateTimeFormatter TIME =
-                DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-        /** The age after which an unfinished file cannot belong to a running download. */
-        private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
-        /** The signature of every backup. */
-        private static final String SIGNATURE = "LKSN";
-
-        final Path file;
-        private final Path unfinished;
-
-        /** @throws IOException if the file exists and is not a backup, or the directory does not exist */
-        BackupTarget(Path named, Instant now) throws IOException {
-            boolean folder = Files.isDirectory(named);
-            file = (folder ? named.resolve("latchkey-" + TIME.format(now) + ".backup") : named).toAbsolutePath();
-            unfinished = file.resolveSibling(file.getFileName() + ".part");
-            if (!Files.isDirectory(folder())) {
-                throw new IOException("directory " + folder() + " does not exist; create it first");
-            }
-            if (Files.exists(file) && !isBackup(file)) {
-                throw new IOException(file + " exists and is not a backup; choose another name or delete it");
-            }
-            if (folder && Files.isReadable(named)) {
-                deleteAbandoned(now);
-            }
-        }
-
-        /** Deletes the files of killed runs, which would otherwise fill the volume. */
-        private void deleteAbandoned(Instant now) throws IOException {
-            for (Path path : list(Backup.TIMESTAMPED_NAMES + "\\.part")) {
-                if (path.toFile().lastModified() < now.minus(ABANDONED_AFTER).toEpochMilli()) {
-                    RetryingFileOps.delete(path);
-                }
-            }
-        }
-
-        private List<Path> list(String names) throws IOException {
-            try (Stream<Path> files = Files.list(folder())) {
-                return files.filter(path -> path.getFileName().toString().matches(names))
-                        .sorted()
-                        .toList();
-            }
-        }
-
-        private static boolean isBackup(Path file) throws IOException {
-            try (InputStream in = Files.newInputStream(file)) {
-                return new String(in.readNBytes(SIGNATURE.length()), StandardCharsets.ISO_8859_1).equals(SIGNATURE);
-            }
-        }
-
-        private Path folder() {
-            Path folder = file.getParent();
-            return folder == null ? file : folder;
-        }
-
-        /** Creates an empty temporary file. */
-        Path begin() throws IOException {
-            try {
-                RetryingFileOps.delete(unfinished);
-                return Files.createFile(
-                        unfinished,
-                        FilePermissions.of(file, "rw-------")); // Set the permissions before writing any content.
-            } catch (FileSystemException e) { // The message is often just the file name.
-                String reason = e instanceof NoSuchFileException
-                        ? "the file system does not allow it"
-                        : IoErrorMessages.describe(e);
-                throw new IOException("cannot create a file in " + folder() + ": " + reason, e);
-            }
-        }
-
-        /** Verifies and fsyncs the backup, and renames it into place. */
-        DataTree finish() throws IOException {
-            DataTree tree = Backup.read(unfinished);
-            try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            DirectorySync.moveDurably(unfinished, file);
-            return tree;
-        }
-
-        void abandon() {
-            try {
-                RetryingFileOps.delete(unfinished);
-            } catch (IOException e) {
-                // The next backup deletes it.
-            }
-        }
-
-        /**
-         * Deletes the oldest backups in the directory, considering only files that this class named.
-         *
-         * @param newest the number to retain
-         * @return the deleted files
-         */
-        List<Path> retainNewest(int newest) throws IOException {
-            // The new file does not sort last if an earlier run had a wrong clock.
-            List<Path> others = list(Backup.TIMESTAMPED_NAMES).stream()
-                    .filter(path -> !path.equals(file))
-                    .toList();
-            List<Path> old = others.subList(0, Math.max(0, others.size() - (newest - 1)));
-            for (Path path : old) {
-                RetryingFileOps.delete(path);
-            }
-            return old;
-        }
     }
 
     /** Saves a response to a file. The download may be large and slow, and fails only after a minute without data. */

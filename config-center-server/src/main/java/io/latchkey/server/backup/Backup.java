@@ -83,6 +83,15 @@ public final class Backup {
         }
     }
 
+    /** Returns whether the file is a backup as of a later transaction. A missing or corrupt file is none. */
+    public static boolean isLater(Path file, long zxid) throws IOException {
+        try {
+            return BackupFile.zxid(file) > zxid;
+        } catch (NoSuchFileException | CorruptDataException e) {
+            return false;
+        }
+    }
+
     /** Recognizes compressed and encrypted files by their first bytes. */
     private static @Nullable String detectOtherFormat(String first) {
         if (first.isEmpty()) {

@@ -17,6 +17,11 @@ public final class BackupFile {
         SnapshotFile.write(out, zxid, body);
     }
 
+    /** Returns the zxid in the header, without verifying the rest. */
+    public static long zxid(Path file) throws IOException {
+        return SnapshotFile.zxid(file);
+    }
+
     /**
      * Reads and verifies a whole backup.
      *
