@@ -5318,6 +5318,7 @@ components:
         lease: {type: string, description: "The lease ID, which must be kept secret"}
         session: {$ref: "#/components/schemas/SessionId"}
         ttlMs: {type: integer}
+        warning: {type: string, description: "Why lock requests will have to wait. Present only during the pause after a restore"}
     Lease:
       type: object
       required: [session, ttlMs, locks]
@@ -5416,7 +5417,6 @@ components:
                 type: array
                 items: {$ref: "#/components/schemas/LockHolder"}
               waiting: {type: integer}
-              mixed: {type: boolean, description: True if the listed entries include both kazoo and other clients. See docs/use/zookeeper-clients.md}
               queue:
                 type: array
                 description: Waiters in queue order

@@ -19,6 +19,8 @@ import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
+import io.latchkey.server.lock.LockPauseRule;
+import io.latchkey.server.lock.MixedLockRule;
 import io.latchkey.server.lock.history.HoldLog;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
@@ -60,6 +62,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -190,6 +194,9 @@ final class NodeComponentFactory {
         return List.of(
                 new ClientPortAuthorizer(),
                 new ZnodeLimitRule(),
+                new MixedLockRule(
+                        Objects.requireNonNullElse(settings.find(Settings.CLIENT_MIXED_LOCK_PATHS), Set.of())),
+                new LockPauseRule(config.clients().maxSessionTimeoutMs(), new SessionIds(config.id()).newPassword()),
                 new DigestAclRule(settings.get(Settings.CLIENT_DIGEST_ENABLED)),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
                 new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), pending),

@@ -98,17 +98,4 @@ class LockKindsOnLatchkeyTest {
             return stock();
         }
     }
-
-    @Nested
-    class Kazoo extends KazooInteropTest {
-        @Override
-        ClientTestBed bench(Path home) {
-            return extended();
-        }
-
-        @Override
-        boolean holdersAreNotified() {
-            return true;
-        }
-    }
 }

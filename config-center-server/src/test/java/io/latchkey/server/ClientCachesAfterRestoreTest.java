@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,7 +37,7 @@ class ClientCachesAfterRestoreTest {
     Path dir;
 
     private final Map<Integer, Map<Setting<?>, String>> ports = new TreeMap<>();
-    private long wallClockMs;
+    private long wallClockMs = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
 
     private ConfigClient client() {
         String servers = String.join(

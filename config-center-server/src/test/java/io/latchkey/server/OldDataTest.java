@@ -57,6 +57,7 @@ class OldDataTest {
             "webhooks webhooks \\d+ last(AttemptMs|Error):",
             // Derived values that later commits present differently
             "/ cversion: was -2,",
+            "locks locks \\d+ mixed:",
             "identity of admin name:",
             "namespaces/paused/rollouts/1 instances 0 application: was \"\",");
 

@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "To restore a cluster, stop all servers, restore the same file with the same options on each, then"
                     + " start them. Do not start any server empty, because two empty servers could outvote the third. The"
                     + " files get the owner of the data directory.",
-            "Sessions and locks are not restored, so clients receive a session expiry. The members are taken"
+            "Sessions and locks are not restored, so clients receive a session expiry, and locks are granted again after the maximum session timeout. The members are taken"
                     + " from peers.servers. With --only, the cluster keeps running and only the selected keys change."
         },
         footer = {
@@ -92,8 +92,8 @@ public final class RestoreCommand extends PrintingCommand {
             names = "--epoch",
             paramLabel = "N",
             description =
-                    "Initial epoch. Required when the same backup is restored a second time; with --replace, the error"
-                            + " message gives the value. For an empty directory, add 65536 to the epoch of the first restore.")
+                    "Lowest initial epoch. Needed only if the data has an epoch that is ahead of the clock; the error"
+                            + " message then gives the value.")
     private @Nullable Long epoch;
 
     @Mixin
@@ -148,8 +148,9 @@ public final class RestoreCommand extends PrintingCommand {
                             + " backup",
                     done.tokens()));
         }
-        out().println("repeat this on every server of the cluster; all must start with epoch " + done.epoch());
+        out().println("repeat this on every server of the cluster, with the same file");
         out().println("then " + to.start());
+        printNote("the cluster will grant no locks until its maximum session timeout (40 s by default) has elapsed");
     }
 
     /** The options of {@code latchkey restore} that restore keys from a backup into a running cluster. */

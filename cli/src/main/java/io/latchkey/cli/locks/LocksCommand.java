@@ -290,10 +290,6 @@ public final class LocksCommand extends ApiCommand {
         if (more > 0) {
             printNote(more + " more waiters; use --limit to show them");
         }
-        if (lock.path("mixed").asBoolean()) {
-            printNote(
-                    "kazoo and other clients share this lock; mutual exclusion is not guaranteed unless the kazoo lock is created with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]");
-        }
     }
 
     private void printLeaderLatch(JsonNode election, long nowMs) {

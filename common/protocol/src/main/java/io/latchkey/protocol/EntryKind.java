@@ -29,6 +29,15 @@ public enum EntryKind {
         return this == READER || this == KAZOOS_READER;
     }
 
+    /** Returns the exclusive kind of the same recipe. Curator's and kazoo's recipes recognize only their own kinds. */
+    public EntryKind exclusive() {
+        return switch (this) {
+            case LOCK -> LOCK;
+            case WRITER, READER -> WRITER;
+            case KAZOOS, KAZOOS_READER -> KAZOOS;
+        };
+    }
+
     /** Returns the kind whose marker ends at this index, or null. */
     static @Nullable EntryKind endingAt(String name, int end) {
         for (EntryKind kind : ALL) { // Runs for every created node.

@@ -17,6 +17,10 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     /** Marks an entry whose owner is not blocked on it, so that deadlock detection ignores it. */
     public static final String CANDIDATE = "candidate-";
 
+    /** Why the servers reject an entry with {@link ErrorCode#NODE_EXISTS}. */
+    public static final String MIXED_RECIPES = "it is in use by another library or recipe, such as kazoo, and the two"
+            + " would not exclude each other; use one kind of client for it, or see client.mixedLockPaths";
+
     private static final String PROTECTED = "_c_";
     private static final String PERMIT = "lease-";
     private static final int DIGITS = 10;
@@ -58,6 +62,11 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         return name.startsWith(PROTECTED)
                 || name.startsWith("_d_")
                 || KAZOO_ENTRY.matcher(name).lookingAt();
+    }
+
+    /** Returns whether Latchkey created the entry. */
+    public boolean isLatchkeys() {
+        return LATCHKEY_ENTRY.matcher(name).lookingAt();
     }
 
     /**

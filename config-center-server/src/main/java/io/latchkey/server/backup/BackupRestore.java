@@ -8,12 +8,12 @@ import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.RestoredTreeFactory;
 import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  * options, so that all get the same data.
  */
 public final class BackupRestore {
-    private static final long EPOCHS_AHEAD = RestoreMarker.EPOCHS_AHEAD;
-    /** Clients read a zxid as a signed number, so an epoch has 31 bits. The restored cluster needs some headroom. */
-    static final long EPOCH_MAX = Integer.MAX_VALUE - EPOCHS_AHEAD;
-
     private final ProgressListener progress;
     private final LongSupplier wallClockMs;
 
@@ -34,7 +30,7 @@ public final class BackupRestore {
         this(progress, WallClock::nowMs);
     }
 
-    /** @param wallClockMs the clock that the first epoch depends on; see {@link RestoreMarker#epoch} */
+    /** @param wallClockMs the clock that the first epoch depends on; see {@link RestoreEpoch} */
     public BackupRestore(ProgressListener progress, LongSupplier wallClockMs) {
         this.progress = progress;
         this.wallClockMs = wallClockMs;
@@ -43,7 +39,7 @@ public final class BackupRestore {
     /**
      * Restore options.
      *
-     * @param epoch the initial epoch, or null for one far above the backup's
+     * @param epoch the lowest initial epoch, or null to derive it only from the clock
      * @param replace whether to quarantine existing data instead of failing
      * @param withoutTokens whether to omit all tokens, so that they can no longer authenticate
      */
@@ -53,6 +49,7 @@ public final class BackupRestore {
      * The result of a restore.
      *
      * @param zxid the backup's zxid
+     * @param epoch the epoch that the first leader will exceed, which may differ between servers
      * @param sessions the number of client sessions in the backup, all of which have ended
      * @param quarantineDir the location of the previous data, or null if there was none
      */
@@ -84,12 +81,15 @@ public final class BackupRestore {
         }
         progress.report("reading " + backup);
         DataTree old = backup.read();
-        long epoch = options.epoch() == null ? Zxid.epoch(old.zxid()) + EPOCHS_AHEAD : options.epoch();
-        checkEpoch(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
-        DataTree tree = initialTree(old, epoch, options.withoutTokens());
+        long known = Math.max(Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
+        long epoch =
+                RestoreEpoch.atLeast(Objects.requireNonNullElse(options.epoch(), 0L), known, wallClockMs.getAsLong());
+        // The servers are restored at different times, so their common tree cannot depend on the clock.
+        long treeEpoch = Zxid.epoch(old.zxid()) + 1;
+        DataTree tree = initialTree(old, treeEpoch, options.withoutTokens());
         Path quarantineDir = used ? ImportTarget.quarantine(to, toLogs, "a backup was restored: " + backup) : null;
         progress.report("writing " + to);
-        new ImportTarget(to, toLogs).write(tree, epoch, RestoreMarker.epoch(epoch, wallClockMs.getAsLong()));
+        new ImportTarget(to, toLogs).write(tree, treeEpoch, epoch);
         ZNode tokens = tree.node(AccessStore.TOKENS);
         return new RestoreResult(
                 old.zxid(),
@@ -106,18 +106,6 @@ public final class BackupRestore {
         return new RestoredTreeFactory(List.of(
                         new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
                 .of(backup, Zxid.of(epoch, 1), without);
-    }
-
-    /** Requires an epoch above any that clients have seen, so that no zxid or fencing token is reused. */
-    private static void checkEpoch(long epoch, long ofBackup, long known) throws IOException {
-        long seen = Math.max(ofBackup, known);
-        if (epoch > seen && epoch <= EPOCH_MAX) {
-            return;
-        }
-        long next = (seen / EPOCHS_AHEAD + 2) * EPOCHS_AHEAD; // Round up, so that all servers suggest the same epoch.
-        throw new IOException(
-                "epoch " + epoch + (epoch > seen ? " is too large: " : " is too small: ") + "clients have seen epoch "
-                        + seen + ". Restore every server with --epoch " + Math.min(next, EPOCH_MAX));
     }
 
     /** Returns the last epoch in the existing data, which may exceed the backup's if it was restored before. */

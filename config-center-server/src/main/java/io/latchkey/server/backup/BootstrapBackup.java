@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -20,9 +18,6 @@ import java.util.stream.Stream;
  * @param path a backup, or a directory whose newest backup is used
  */
 public record BootstrapBackup(Path path, LongSupplier wallClockMs) implements InitialBackup {
-    /** The seconds since this time fit in an epoch until 2093. */
-    private static final Instant ORIGIN = Instant.parse("2025-01-01T00:00:00Z");
-
     @Override
     public String version() throws IOException {
         try {
@@ -57,20 +52,9 @@ public record BootstrapBackup(Path path, LongSupplier wallClockMs) implements In
         }
     }
 
-    /**
-     * Returns the time in seconds. Empty disks have no record of the clusters that ran since the backup, so only the
-     * clock can order them. It outpaces any cluster that averages less than one election per second.
-     */
     @Override
     public long nextEpoch(DataTree backup) throws IOException {
-        long epoch = TimeUnit.MILLISECONDS.toSeconds(wallClockMs.getAsLong()) - ORIGIN.getEpochSecond();
-        long used = Zxid.epoch(backup.zxid());
-        if (epoch <= used || epoch > BackupRestore.EPOCH_MAX) {
-            throw new IOException("for fencing tokens to increase, this server's clock must be between "
-                    + ORIGIN.plusSeconds(used + 1) + " and " + ORIGIN.plusSeconds(BackupRestore.EPOCH_MAX)
-                    + "; correct the clock, or use 'latchkey restore --replace' instead");
-        }
-        return epoch;
+        return RestoreEpoch.after(Zxid.epoch(backup.zxid()), wallClockMs.getAsLong());
     }
 
     @Override

@@ -99,7 +99,8 @@ final class HoldRecorder {
         tracker.reset(current);
         List<Hold> ended = tracker.restore(current, last.open());
         if (current.zxid() != last.zxid() || current.digest() != last.digest()) {
-            boolean restored = last.timeMs() > 0 && RestoreMarker.isRestored(current, last.zxid());
+            boolean restored = last.timeMs() > 0
+                    && (RestoreMarker.isRestored(current, last.zxid()) || RestoreMarker.firstRequest(current) != null);
             timeMs = Math.max(timeMs, nowMs);
             // A backup may come from a cluster that this server never observed, such as one that lost its disks.
             log.addGap(

@@ -2,6 +2,7 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
@@ -151,8 +152,12 @@ public final class LockInspector {
                 side.add(entry(names.get(i), node));
             }
         }
-        return new LockQueue(
-                path, name(path), kind(path), List.copyOf(holders), held, List.copyOf(waiting), queue.size() - held);
+        int waiters = queue.size() - held;
+        // Applications use the leader's owner, for example as an address, so a paused election must have no leader.
+        if (kind(path) == QueueType.ELECTION && holders.removeIf(holder -> PauseEntry.hasName(holder.name()))) {
+            held = 0;
+        }
+        return new LockQueue(path, name(path), kind(path), List.copyOf(holders), held, List.copyOf(waiting), waiters);
     }
 
     /** Describes one entry of a lock queue. */

@@ -58,7 +58,6 @@ public final class LockMonitor extends VerticleBase {
     private final HoldRecorder recorder;
     private final LockTracker tracker;
     private final DeadlockRegistry deadlocks = new DeadlockRegistry();
-    private final KazooConflictDetector mixed = new KazooConflictDetector();
     private final SequenceWrapDetector sequences = new SequenceWrapDetector();
     private volatile LockStats stats = LockStats.NONE;
     private volatile long changes;
@@ -193,12 +192,6 @@ public final class LockMonitor extends VerticleBase {
         }
         changesAtLastSearch = tracker.waits.changes();
         cycles = DeadlockFinder.find(attached.tree(), tracker.waits, tracker.contended());
-        for (String path : mixed.newlyMixed(attached.tree(), tracker.contended())) {
-            LOG.warn(
-                    "kazoo and other clients share lock {}; kazoo ignores their queue entries unless its lock is created"
-                            + " with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
-                    path);
-        }
         long took = nanoClock.getAsLong() - begun;
         nextSearchNanos = begun + Math.min(SEARCH_SHARE * took, PAUSE_NANOS_MAX);
     }

@@ -3,6 +3,7 @@ package io.latchkey.server.lock;
 import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.lock.history.Hold;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -140,9 +141,7 @@ final class LockTracker {
         for (String name : queue.first(queue.grantedCount())) {
             String entry = ZPath.child(path, name);
             ZNode node = tree.node(entry);
-            if (node != null
-                    && node.kind() != NodeKind.TOMBSTONE
-                    && LeaderLatches.latchBefore(tree, path, name) == null) {
+            if (node != null && isClients(name, node) && LeaderLatches.latchBefore(tree, path, name) == null) {
                 holds.put(entry, hold(path, entry, node, Long.MAX_VALUE, Hold.Outcome.HELD));
             }
         }
@@ -294,8 +293,7 @@ final class LockTracker {
             fresh.add(name);
             if (now.isGranted(name)) {
                 held++;
-                // A tombstone is not a grant; it only blocks the lock.
-                if (created.node().kind() != NodeKind.TOMBSTONE) {
+                if (isClients(name, created.node())) {
                     immediateGrants++;
                     waitTimes.record(0);
                 }
@@ -323,7 +321,7 @@ final class LockTracker {
             String entry = ZPath.child(path, name);
             ZNode node = committed.tree().node(entry);
             if (node != null && !now.isGranted(name)) {
-                if (node.kind() != NodeKind.TOMBSTONE) {
+                if (isClients(name, node)) {
                     onEnded.accept(hold(path, entry, node, committed.txn().timeMs(), Hold.Outcome.REMOVED));
                 }
                 held--;
@@ -334,6 +332,11 @@ final class LockTracker {
         }
     }
 
+    /** A tombstone or a pause entry is not a grant; it only blocks the lock. */
+    private static boolean isClients(String name, ZNode entry) {
+        return entry.kind() != NodeKind.TOMBSTONE && !PauseEntry.hasName(name);
+    }
+
     private static boolean isExclusive(String name) {
         EntryName entry = EntryName.parse(name);
         return entry != null && !entry.shared();
@@ -342,7 +345,7 @@ final class LockTracker {
     private void ended(
             String path, Change.Deleted deleted, DataTree before, Committed committed, @Nullable ReleaseCause end) {
         held--;
-        if (deleted.was().kind() == NodeKind.TOMBSTONE) {
+        if (!isClients(ZPath.name(deleted.path()), deleted.was())) {
             return;
         }
         long owner = deleted.was().owner();

@@ -1,5 +1,6 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.audit.AuditRetentionClass;
 import io.latchkey.server.http.support.TrustedProxies;
 import io.latchkey.server.membership.MemberSpec;
@@ -222,6 +223,17 @@ public record SettingType<T>(
                 words.add(word);
             }
             return Set.copyOf(words);
+        });
+    }
+
+    static SettingType<Set<String>> znodePaths() {
+        return new SettingType<>("a list of znode paths, such as /locks/orders", Form.LIST, text -> {
+            List<String> paths =
+                    text.isBlank() ? List.of() : List.of(text.strip().split("\\s*,\\s*", -1));
+            if (!paths.stream().allMatch(ZPath::isZnodePath)) {
+                throw new IllegalArgumentException();
+            }
+            return Set.copyOf(paths);
         });
     }
 

@@ -108,6 +108,10 @@ public final class Settings {
             flag("client.ttlEnabled", true, "allow clients to create znodes with a time to live (TTL)");
     public static final Setting<Boolean> CLIENT_ENFORCE_QUOTA =
             flag("client.enforceQuota", false, "reject writes that exceed a hard quota");
+    public static final Setting<Set<String>> CLIENT_MIXED_LOCK_PATHS = setting(
+            "client.mixedLockPaths",
+            SettingType.znodePaths(),
+            "paths at and under which kazoo may share locks with other clients, which is safe only with its extra_lock_patterns; must be the same on all servers");
     public static final Setting<Boolean> CLIENT_READ_ONLY_MODE = flag(
             "client.readOnlyMode",
             false,

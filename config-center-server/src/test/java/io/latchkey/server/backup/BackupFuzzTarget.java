@@ -21,7 +21,7 @@ public final class BackupFuzzTarget {
                 return false;
             }
             long epoch = Zxid.epoch(tree.zxid()) + 1;
-            if (epoch > BackupRestore.EPOCH_MAX) {
+            if (epoch > RestoreEpoch.MAX) {
                 return false;
             }
             try {

@@ -15,14 +15,15 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
-import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Submission;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ class BackupTest {
     Path dir;
 
     private Path file;
-    private long nowMs;
+    private long nowMs = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
 
     @BeforeEach
     void save() throws IOException {
@@ -94,15 +95,49 @@ class BackupTest {
     }
 
     @Test
-    void bootstrap_epoch_follows_the_clock_and_rejects_a_wrong_one() throws IOException {
+    void wrong_clock_is_rejected_by_both_methods_unless_the_operator_gives_an_epoch() throws IOException {
         BootstrapBackup backup = new BootstrapBackup(file, () -> nowMs);
-        DataTree tree = backup.read();
-        assertThatThrownBy(() -> backup.nextEpoch(tree)).hasMessageContaining("correct the clock");
+        for (String time : List.of("1970-01-01T00:00:00Z", "2100-01-01T00:00:00Z")) {
+            nowMs = Instant.parse(time).toEpochMilli();
+            assertThatThrownBy(() -> backup.nextEpoch(backup.read())).hasMessageContaining("correct the clock");
+            assertThatThrownBy(() -> restore("data", PLAIN)).hasMessageContainingAll("correct the clock", "--epoch");
+            assertThat(restore(time.substring(0, 4), new BackupRestore.Options(500L, false, false))
+                            .epoch())
+                    .isEqualTo(500);
+        }
+        assertThat(dir.resolve("data")).doesNotExist();
+    }
 
-        nowMs = 1_800_000_000_000L;
-        long first = backup.nextEpoch(tree);
-        nowMs += 86_400_000;
-        assertThat(backup.nextEpoch(tree)).isEqualTo(first + 86_400);
+    @Test
+    void epoch_option_cannot_lower_the_epoch() throws IOException {
+        assertThat(restore("given", new BackupRestore.Options(196_608L, false, false))
+                        .epoch())
+                .isEqualTo(restore("plain", PLAIN).epoch());
+    }
+
+    /** Every restore is of the same old backup onto empty disks, so only the clock can order them. */
+    @Test
+    void epoch_increases_over_decades_of_restores_by_either_method() throws IOException {
+        Random random = new Random(1);
+        BootstrapBackup bootstrap = new BootstrapBackup(file, () -> nowMs);
+        DataTree backup = bootstrap.read();
+        // An earlier release counted the seconds since 2025, and added up to 98,304 in each of 100 offline restores.
+        long seen = nowMs / 1_000 - Instant.parse("2025-01-01T00:00:00Z").getEpochSecond() + 100 * 98_304;
+        for (int i = 0; nowMs < Instant.parse("2090-01-01T00:00:00Z").toEpochMilli(); i++) {
+            long epoch = random.nextInt(100) == 0 ? storedEpoch("data-" + i) : bootstrap.nextEpoch(backup);
+            assertThat(epoch + 1)
+                    .as("the first leader at %s", Instant.ofEpochMilli(nowMs))
+                    .isGreaterThan(seen);
+            long seconds = 1 + random.nextLong(1L << random.nextInt(24));
+            seen = epoch + 1 + random.nextLong(seconds); // Elections.
+            assertThat(Zxid.of(seen, 1)).isPositive();
+            nowMs += seconds * 1_000;
+        }
+    }
+
+    private long storedEpoch(String to) throws IOException {
+        restore(to, PLAIN);
+        return OfflineServerData.read(dir.resolve(to), null).journal().epochs().acceptedEpoch();
     }
 
     @Test
@@ -137,22 +172,21 @@ class BackupTest {
     }
 
     @Test
-    void restore_gives_every_server_the_same_snapshot_in_a_much_higher_epoch() throws IOException {
+    void restore_gives_every_server_the_same_snapshot_at_any_time() throws IOException {
         BackupRestore.RestoreResult one = restore("one", PLAIN);
-        assertThat(one.epoch()).isEqualTo(7 + RestoreMarker.EPOCHS_AHEAD);
         assertThat(one.tokens()).isEqualTo(1);
-        nowMs = 60_000;
-        assertThat(restore("two", PLAIN)).isEqualTo(one);
+        nowMs += 60_000;
+        restore("two", PLAIN);
         List<OfflineServerData> both = List.of(
                 OfflineServerData.read(dir.resolve("one"), null), OfflineServerData.read(dir.resolve("two"), null));
         assertThat(both)
                 .extracting(data -> data.journal().epochs().acceptedEpoch() - one.epoch())
                 .as("a later restore uses a higher epoch, so zxids are never reused")
-                .containsExactly(0L, 240L);
+                .containsExactly(0L, 60L);
         assertThat(both).allSatisfy(data -> {
             assertThat(data.files().problem()).isNull();
-            assertThat(data.journal().epochs().currentEpoch()).isEqualTo(one.epoch());
-            assertThat(data.journal().last()).isEqualTo(Zxid.of(one.epoch(), 1));
+            assertThat(data.journal().epochs().currentEpoch()).isEqualTo(8);
+            assertThat(data.journal().last()).isEqualTo(Zxid.of(8, 1));
         });
         assertThat(both.get(0).snapshots().get(0).file())
                 .hasSameBinaryContentAs(both.get(1).snapshots().get(0).file());
@@ -168,19 +202,22 @@ class BackupTest {
     @Test
     void restore_over_existing_data_requires_replace_and_quarantines_the_old_data() throws IOException {
         Path data = dir.resolve("data");
-        restore("data", PLAIN);
+        long first = restore("data", PLAIN).epoch();
         assertThatThrownBy(() -> restore("data", PLAIN)).hasMessageContaining("--replace");
+        nowMs -= 3_600_000;
         assertThatThrownBy(() -> restore("data", REPLACE))
-                .as("clients may have seen that epoch")
-                .hasMessageContaining("--epoch 196608");
+                .as("clients may have seen the epoch of the replaced data")
+                .hasMessageContaining("correct the clock");
         assertThat(data.resolve("damaged-1")).doesNotExist();
-        BackupRestore.RestoreResult again = restore("data", new BackupRestore.Options(196_608L, true, false));
+        nowMs += 3_600_000;
+        BackupRestore.RestoreResult again = restore("data", REPLACE);
+        assertThat(again.epoch()).isGreaterThan(first);
         assertThat(again.quarantineDir()).isEqualTo(data.resolve("damaged-1"));
         assertThat(OfflineServerData.read(data.resolve("damaged-1"), null)
                         .journal()
-                        .last())
-                .isEqualTo(Zxid.of(7 + RestoreMarker.EPOCHS_AHEAD, 1));
-        assertThat(OfflineServerData.read(data, null).journal().last()).isEqualTo(Zxid.of(196_608, 1));
+                        .epochs()
+                        .acceptedEpoch())
+                .isEqualTo(first);
     }
 
     /** Appends a malformed transaction to a restored directory, and a snapshot at its zxid. All checksums are valid. */

@@ -80,7 +80,7 @@ final class ChangeLog {
         DataTree restored = new RestoredTreeFactory(List.of()).of(tree(saved), Zxid.of(epoch, 1), List.of());
         Request.SetData first = (Request.SetData) Objects.requireNonNull(RestoreMarker.firstRequest(restored));
         committed.subList(saved, size()).clear();
-        long next = RestoreMarker.epoch(epoch, ++restores * RESTORE_MS) + 1;
+        long next = epoch + ++restores * RESTORE_MS / 250 + 1;
         commit(
                 restored,
                 Zxid.of(next, 1),

@@ -19,7 +19,6 @@ final class LockRecords {
     static final int QUEUED = 0;
     static final int GRANTED = 1;
     static final int GONE = 2;
-    static final int BESIDE_KAZOO = 3;
     static final int PUSH_XID = -16;
 
     private LockRecords() {}

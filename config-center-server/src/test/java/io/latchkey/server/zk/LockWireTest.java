@@ -1,6 +1,5 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.server.zk.LockRecords.BESIDE_KAZOO;
 import static io.latchkey.server.zk.LockRecords.GONE;
 import static io.latchkey.server.zk.LockRecords.GRANTED;
 import static io.latchkey.server.zk.LockRecords.ONLY_IF_FREE;
@@ -182,27 +181,6 @@ class LockWireTest {
             second.delete(waiter.path());
             assertThat(pushed(third.raw().read()).state()).isEqualTo(GRANTED);
             assertNoPush(second);
-        }
-    }
-
-    @Test
-    void kazoo_conflict_is_pushed_for_every_entry() throws IOException {
-        try (RawClient current = new RawClient(node.port());
-                Client other = open()) {
-            current.connectExtended(0, 0, new byte[16], 4, 0);
-            Entry held = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
-                    .get(0);
-            Entry waiter = other.acquireEntries(acquire(0, mutex("/locks/k"))).get(0);
-            other.raw()
-                    .send(
-                            OpCode.CREATE,
-                            new CreateRequest("/locks/k/a__lock__", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, 3));
-            assertThat(pushed(other.raw().read())).isEqualTo(new Entry(waiter.path(), waiter.czxid(), BESIDE_KAZOO));
-            assertThat(pushed(current.read())).isEqualTo(new Entry(held.path(), held.czxid(), BESIDE_KAZOO));
-            Entry late = entries(current.call(OpCode.ACQUIRE, acquire(0, mutex("/locks/k"))))
-                    .get(0);
-            assertThat(pushed(current.read())).isEqualTo(new Entry(late.path(), late.czxid(), BESIDE_KAZOO));
-            assertThat(waiter.state()).isEqualTo(QUEUED);
         }
     }
 

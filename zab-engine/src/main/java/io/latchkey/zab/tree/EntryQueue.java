@@ -1,6 +1,8 @@
 package io.latchkey.zab.tree;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * that of the latest entry, which is safe because no queue has two billion entries.
  */
 public final class EntryQueue {
-    static final EntryQueue EMPTY = new EntryQueue(QueueOrder.EMPTY, QueueOrder.EMPTY, 0, 0, 0);
+    static final EntryQueue EMPTY = new EntryQueue(QueueOrder.EMPTY, QueueOrder.EMPTY, 0, 0, 0, RecipeCounts.NONE);
 
     private final QueueOrder all;
     /** Only the exclusive entries. The same instance as {@link #all} while there are no shared ones. */
@@ -32,7 +34,11 @@ public final class EntryQueue {
     /** The rank of the most recently added entry. */
     private final long latestRank;
 
-    private EntryQueue(QueueOrder all, QueueOrder exclusive, int size, int sharedCount, long latestRank) {
+    private final RecipeCounts recipes;
+
+    private EntryQueue(
+            QueueOrder all, QueueOrder exclusive, int size, int sharedCount, long latestRank, RecipeCounts recipes) {
+        this.recipes = recipes;
         this.all = all;
         this.exclusive = sharedCount == 0 ? all : exclusive;
         this.size = size;
@@ -61,6 +67,16 @@ public final class EntryQueue {
 
     public int size() {
         return size;
+    }
+
+    /** Returns whether a client of kazoo is in the queue. */
+    public boolean hasKazooEntries() {
+        return recipes.kazoo() > 0;
+    }
+
+    /** Returns whether the queue has a client's entry that a stock recipe with entries of this kind ignores. */
+    public boolean hasEntriesOfOtherRecipe(EntryKind kind) {
+        return recipes.mutex() + recipes.readWrite() + recipes.kazoo() > recipes.of(kind);
     }
 
     /** Returns whether a new entry of that kind would be granted immediately. */
@@ -133,22 +149,30 @@ public final class EntryQueue {
     EntryQueue adding(String name, EntryName entry) {
         long rank = rank(entry);
         QueueOrder more = all.adding(rank, name);
+        RecipeCounts counts = recipes.plus(entry, 1);
         return entry.shared()
-                ? new EntryQueue(more, exclusive, size + 1, sharedCount + 1, rank)
+                ? new EntryQueue(more, exclusive, size + 1, sharedCount + 1, rank, counts)
                 : new EntryQueue(
-                        more, sharedCount == 0 ? more : exclusive.adding(rank, name), size + 1, sharedCount, rank);
+                        more,
+                        sharedCount == 0 ? more : exclusive.adding(rank, name),
+                        size + 1,
+                        sharedCount,
+                        rank,
+                        counts);
     }
 
     EntryQueue removing(String name, EntryName entry) {
         QueueOrder less = removing(all, name, entry);
+        RecipeCounts counts = recipes.plus(entry, -1);
         return entry.shared()
-                ? new EntryQueue(less, exclusive, size - 1, sharedCount - 1, latestRank)
+                ? new EntryQueue(less, exclusive, size - 1, sharedCount - 1, latestRank, counts)
                 : new EntryQueue(
                         less,
                         sharedCount == 0 ? less : removing(exclusive, name, entry),
                         size - 1,
                         sharedCount,
-                        latestRank);
+                        latestRank,
+                        counts);
     }
 
     private QueueOrder removing(QueueOrder line, String name, EntryName entry) {
@@ -162,6 +186,30 @@ public final class EntryQueue {
             throw new InconsistentStateException("queue entry " + name + " is not in a queue");
         }
         return less;
+    }
+
+    /** The number of entries of each recipe. A {@link PauseEntry} is not counted, because each recipe gets its own. */
+    private record RecipeCounts(int mutex, int readWrite, int kazoo) {
+        static final RecipeCounts NONE = new RecipeCounts(0, 0, 0);
+
+        int of(EntryKind kind) {
+            return switch (kind) {
+                case LOCK -> mutex;
+                case WRITER, READER -> readWrite;
+                case KAZOOS, KAZOOS_READER -> kazoo;
+            };
+        }
+
+        RecipeCounts plus(EntryName entry, int more) {
+            if (PauseEntry.hasName(entry.name())) {
+                return this;
+            }
+            return switch (entry.kind()) {
+                case LOCK -> new RecipeCounts(mutex + more, readWrite, kazoo);
+                case WRITER, READER -> new RecipeCounts(mutex, readWrite + more, kazoo);
+                case KAZOOS, KAZOOS_READER -> new RecipeCounts(mutex, readWrite, kazoo + more);
+            };
+        }
     }
 
     /**

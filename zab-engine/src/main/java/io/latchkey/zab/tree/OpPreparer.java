@@ -88,7 +88,8 @@ final class OpPreparer {
         if (!mayWrite(parentPath, parent, Acl.CREATE)) {
             return failed(ErrorCode.NO_AUTH);
         }
-        String finalPath = r.mode().sequential() ? path + sequence(parent.createCount()) : path;
+        int reserved = LockPause.entryBefore(tree, r) == null ? 0 : 1;
+        String finalPath = r.mode().sequential() ? path + sequence(parent.createCount() + reserved) : path;
         if (!ZPath.isZnodePath(finalPath)) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }

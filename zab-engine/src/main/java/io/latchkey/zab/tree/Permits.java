@@ -46,7 +46,9 @@ record Permits(String path) {
     boolean isAvailable(DataTree tree, int count, int initialMax) {
         ZNode node = tree.node(max());
         long max = node == null ? initialMax : parseLimit(node.data());
-        return tree.queue(path + QUEUE).size() == 0 && tree.leaseCount(leases()) + (long) count <= max;
+        return LockPause.session(tree) == null
+                && tree.queue(path + QUEUE).size() == 0
+                && tree.leaseCount(leases()) + (long) count <= max;
     }
 
     /** Parses the limit. Returns -1, so that nothing is available, if the data is not a number. */

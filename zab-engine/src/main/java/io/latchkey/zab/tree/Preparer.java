@@ -223,9 +223,11 @@ public final class Preparer {
             if (problem != null) {
                 return Decision.failed(problem);
             }
-            return txn instanceof Txn.Create create && edit.node(create.path()) != null
-                    ? replaceUnusedNode(create)
-                    : extended(txn, Tombstones.atRelease(edit, request, context));
+            if (txn instanceof Txn.Create create && edit.node(create.path()) != null) {
+                return replaceUnusedNode(create);
+            }
+            Txn pause = LockPause.entryBefore(edit, request);
+            return extended(txn, pause == null ? Tombstones.atRelease(edit, request, context) : List.of(pause));
         }
 
         private Txn prepareWithAclRules(Request request) {
@@ -288,8 +290,9 @@ public final class Preparer {
             return null;
         }
 
-        private Decision extended(Txn op, List<Txn> tombstones) {
-            List<Txn> also = op instanceof Txn.Noop ? List.of() : concat(applyRules(edit, op), tombstones);
+        /** @param blockers the creation of queue entries that block the lock without a client */
+        private Decision extended(Txn op, List<Txn> blockers) {
+            List<Txn> also = op instanceof Txn.Noop ? List.of() : concat(applyRules(edit, op), blockers);
             Result result = edit.apply(op);
             also.forEach(edit::apply);
             return new Decision(also.isEmpty() ? op : new Txn.Extended(op, also), result);

@@ -57,7 +57,7 @@ public sealed interface Request {
     record NewEntry(String queue, int containers, String prefix, byte @Nullable [] data) {
         /** Returns whether the entry would be granted immediately. */
         public boolean isFree(DataTree tree) {
-            return tree.queue(queue).isFree(EntryName.isSharedPrefix(prefix));
+            return tree.queue(queue).isFree(EntryName.isSharedPrefix(prefix)) && LockPause.session(tree) == null;
         }
 
         /**

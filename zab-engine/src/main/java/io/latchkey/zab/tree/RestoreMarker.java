@@ -13,24 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The marker is a node whose mzxid is the first zxid of the new history, and whose data is the last zxid that
  * sessions may have seen. The first leader rewrites it before anything else, so the new history starts in an unused
- * epoch ({@link #epoch}) even if the same tree is restored twice.
+ * epoch even if the same tree is restored twice.
  */
 public final class RestoreMarker {
-    /** The epoch increase on a restore, which exceeds the number of elections since the tree was saved. */
+    /** The least increase of the epoch by a restore in earlier releases, which exceeds the number of elections since the tree was saved. */
     public static final long EPOCHS_AHEAD = 1 << 16;
 
     static final String NAME = "beginning";
 
     private static final String PATH = SystemNodes.RESERVED + "/" + NAME;
-
-    /** Shorter than any interval between elections. */
-    private static final long EPOCH_MS = 250;
-
-    /**
-     * Covers two hours. More would leave fewer epochs, and JavaScript numbers represent zxids exactly only for about
-     * two million epochs.
-     */
-    private static final long EPOCHS = EPOCHS_AHEAD / 2;
 
     private static final VarHandle ZXID = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -111,14 +102,8 @@ public final class RestoreMarker {
         return node == null || node.stat().version() > 0 ? null : new Request.SetData(PATH, node.data(), 0);
     }
 
-    /**
-     * Returns the epoch that a server promises before starting with a restored tree, so that the first leader chooses a
-     * later one. It depends on the time, so the same tree can be restored again without knowing how far the previous
-     * history got.
-     *
-     * @param ofTree the tree's epoch, or a higher one
-     */
-    public static long epoch(long ofTree, long nowMs) {
-        return ofTree + nowMs / EPOCH_MS % EPOCHS;
+    /** Returns whether the operation is that of the {@link #firstRequest}. */
+    public static boolean isRewrittenBy(Txn op) {
+        return op instanceof Txn.SetData set && set.path().equals(PATH);
     }
 }

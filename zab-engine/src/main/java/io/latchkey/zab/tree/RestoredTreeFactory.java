@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Builds the initial tree of a new cluster from the tree of an old one. Clients have moved on since that tree was
- * saved, so none may resume from it: all sessions are expired and their ephemerals deleted. The old membership is
- * discarded.
+ * saved, so none may resume from it: all sessions are expired and their ephemerals deleted. Their holders may still
+ * be running, so the cluster starts with a {@link LockPause}. The old membership is discarded.
  *
  * <p>The result is a pure function of the arguments, so each server can compute it independently.
  */
@@ -24,7 +24,7 @@ public final class RestoredTreeFactory {
     /**
      * Returns the initial tree.
      *
-     * @param zxid the zxid of its first transaction, above any that a client has seen
+     * @param zxid the zxid of its first transaction, above that of {@code old}
      * @param without subtrees to delete as well; they need not exist
      */
     public DataTree of(DataTree old, long zxid, Collection<String> without) {
@@ -39,6 +39,7 @@ public final class RestoredTreeFactory {
         }
         TreeEdit edit = TreeEdit.next(tree, next, timeMs);
         RestoreMarker.mark(edit, old.zxid());
+        edit.apply(LockPause.request(old));
         delete(edit, Request.StoreMembers.PATH);
         without.forEach(path -> delete(edit, path));
         if (members != null) {

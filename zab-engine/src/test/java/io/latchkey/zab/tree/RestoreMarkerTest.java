@@ -55,10 +55,6 @@ class RestoreMarkerTest {
         private Map<Long, Integer> transactions = new TreeMap<>();
         private DataTree tree = DataTree.empty();
         private long epoch = 1;
-        /** The epoch of the last restore. */
-        private long lastRestoreEpoch;
-
-        private @Nullable Saved restored;
         private int restores;
         private int numbers;
         private long nowMs;
@@ -106,18 +102,11 @@ class RestoreMarkerTest {
                 epoch = 1 + random.nextInt(5);
                 write(new Request.Sync());
                 tree = bug == PlantedBug.NOT_MARKED ? tree : RestoreMarker.of(tree);
-                epoch += RestoreMarker.EPOCHS_AHEAD;
             } else {
-                epoch = Zxid.epoch(old.tree().zxid()) + RestoreMarker.EPOCHS_AHEAD;
-                if (epoch < lastRestoreEpoch
-                        || (epoch == lastRestoreEpoch && old != restored)) { // as documented for operators
-                    epoch = lastRestoreEpoch + RestoreMarker.EPOCHS_AHEAD;
-                }
-                lastRestoreEpoch = epoch;
-                restored = old;
+                epoch = Zxid.epoch(old.tree().zxid()) + 1;
                 tree = new RestoredTreeFactory(List.of()).of(old.tree(), Zxid.of(epoch, 1), List.of());
             }
-            epoch = 1 + (bug == PlantedBug.TIMELESS ? epoch : RestoreMarker.epoch(epoch, nowMs));
+            epoch = 1 + (bug == PlantedBug.TIMELESS ? epoch : nowMs / 1_000);
             if (bug == PlantedBug.NOT_MARKED && RestoreMarker.isPresentIn(tree)) {
                 write(new Request.Delete("/latchkey/" + RestoreMarker.NAME, Request.ANY_VERSION));
             }

@@ -31,7 +31,7 @@ class RestoredTreeFactoryTest {
 
         DataTree tree = restored(old);
 
-        assertThat(tree.sessions()).isEmpty();
+        assertThat(tree.sessions()).containsExactly(LockPause.session(tree));
         assertThat(tree.ephemeralCount()).isZero();
         assertThat(tree.queue("/locks").names()).isEmpty();
         assertThat(tree.node(Request.StoreMembers.PATH)).isNull();

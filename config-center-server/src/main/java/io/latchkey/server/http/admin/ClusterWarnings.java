@@ -6,6 +6,7 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.lock.Deadlock;
+import io.latchkey.server.lock.LockPauseRule;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.ReplicationLag;
 import io.latchkey.server.security.tls.ServerTls;
@@ -51,6 +52,7 @@ final class ClusterWarnings {
         for (Deadlock deadlock : loop.locks().deadlocks().now()) {
             add(deadlock.certain() ? "deadlock" : "possible-deadlock", deadlock.summary());
         }
+        add("other", LockPauseRule.warning(tree));
         addAll("other", loop.locks().sequences().warnings(caller::canRead));
         for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
             add("certificate", port.alert());

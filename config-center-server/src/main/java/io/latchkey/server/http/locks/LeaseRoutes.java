@@ -18,6 +18,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.lock.LockPauseRule;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
@@ -84,6 +85,10 @@ public record LeaseRoutes(HttpLoopContext loop) {
                     .put("lease", lease.encode())
                     .put("session", ApiJson.session(lease.sessionId()))
                     .put("ttlMs", ttlMs);
+            String pause = LockPauseRule.warning(committed.tree());
+            if (pause != null) {
+                json.put("warning", pause);
+            }
             return sessions.bind(sessions.sessionIn(lease, committed.tree())).compose(bound -> {
                 if (!bound) {
                     // Otherwise the retries of a rejected client would use up the reserve for sessions.

@@ -13,7 +13,6 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.Deadlock;
 import io.latchkey.server.lock.DeadlockSnapshot;
-import io.latchkey.server.lock.KazooConflictDetector;
 import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
@@ -27,7 +26,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Endpoints that show the holders and waiters of locks. */
 public record LockViewRoutes(HttpLoopContext loop) {
@@ -151,14 +149,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 .put("held", queue.held())
                 .put("holders", ApiJson.array(queue.holders(), holder -> holder(queue, holder)))
                 .put("waiting", queue.waiting())
-                .put("mixed", isMixed(queue))
                 .put("queue", ApiJson.array(queue.queue(), entry -> entry(entry)));
-    }
-
-    private static boolean isMixed(LockQueue queue) {
-        return KazooConflictDetector.isMixed(Stream.concat(queue.holders().stream(), queue.queue().stream())
-                .map(LockQueueEntry::name)
-                .toList());
     }
 
     private JsonObject holder(LockQueue queue, LockQueueEntry holder) {

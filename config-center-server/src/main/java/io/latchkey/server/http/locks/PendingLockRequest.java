@@ -1,6 +1,7 @@
 package io.latchkey.server.http.locks;
 
 import io.latchkey.protocol.CuratorLatches;
+import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
@@ -11,6 +12,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.lock.LockPauseRule;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
 import io.latchkey.server.replica.NotServingException;
@@ -252,6 +254,8 @@ public final class PendingLockRequest {
     private ProblemException rejection(ErrorCode reason, DataTree tree) {
         return switch (reason) {
             case NOT_EMPTY -> held(tree);
+            case NODE_EXISTS ->
+                ProblemException.conflict("cannot acquire '" + wanted.name() + "': " + EntryName.MIXED_RECIPES);
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
@@ -526,10 +530,13 @@ public final class PendingLockRequest {
         LockQueueEntry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);
-        String holderText = holder == null
-                ? "'" + wanted.name() + "' was held when the wait timed out"
-                : "'" + wanted.name() + "' is held by "
-                        + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
+        String pause = LockPauseRule.warning(tree);
+        String holderText = pause != null
+                ? "'" + wanted.name() + "' is not available yet: " + pause
+                : holder == null
+                        ? "'" + wanted.name() + "' was held when the wait timed out"
+                        : "'" + wanted.name() + "' is held by "
+                                + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
         String advice = wanted.managed()
                 ? "; repeat this request, or delete the lease to leave the queue"
                 : "; this request has left the queue. Retry, or increase waitMs";

@@ -7,12 +7,7 @@ public enum EntryState {
     /** It holds the lock. */
     GRANTED(1),
     /** It was removed, or belongs to another session. */
-    GONE(2),
-    /**
-     * Its state is unchanged, but kazoo also uses the queue and may consider itself the holder. Sent in addition to
-     * the other states.
-     */
-    BESIDE_KAZOO(3);
+    GONE(2);
 
     private final int code;
 

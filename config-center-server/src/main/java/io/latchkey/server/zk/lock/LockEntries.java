@@ -1,7 +1,6 @@
 package io.latchkey.server.zk.lock;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.lock.KazooConflictDetector;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the lock queue entries created by one event loop's connections. Notifies a connection when its entry is
- * granted or removed, and once if kazoo uses the same queue. A deletion examines only this event loop's first waiters
+ * granted or removed. A deletion examines only this event loop's first waiters
  * for that lock. It never holds more entries than those connections' sessions have in the tree.
  *
  * <p>Confined to its event loop.
@@ -38,12 +37,6 @@ public final class LockEntries {
         final Map<String, Registration> all = new HashMap<>();
         /** In queue order, which may differ from creation order. */
         final TreeMap<QueuePosition, Registration> waiting = new TreeMap<>();
-        /** Whether kazoo has been seen in the queue while this event loop has had entries in it. */
-        boolean kazooSeen;
-
-        LocalQueue(boolean kazooSeen) {
-            this.kazooSeen = kazooSeen;
-        }
 
         void stopWaiting(Registration registration) {
             if (registration.position() != null) {
@@ -75,8 +68,7 @@ public final class LockEntries {
         }
         QueuePosition position = now.queue(entry.queue()).position(ZPath.name(entry.path()));
         Registration registration = new Registration(entry, position, listener);
-        LocalQueue local = queues.computeIfAbsent(
-                entry.queue(), queue -> new LocalQueue(KazooConflictDetector.hasKazooEntry(now.queue(queue))));
+        LocalQueue local = queues.computeIfAbsent(entry.queue(), queue -> new LocalQueue());
         Registration before = local.all.put(entry.path(), registration);
         if (before != null) {
             local.stopWaiting(before);
@@ -86,14 +78,6 @@ public final class LockEntries {
         if (entry.state() == EntryState.QUEUED && position != null) {
             local.waiting.put(position, registration);
         }
-        if (local.kazooSeen) {
-            warn(registration, now.zxid());
-        }
-    }
-
-    private static void warn(Registration registration, long zxid) {
-        LockEntry entry = registration.entry();
-        registration.listener().onEntry(new LockEntry(entry.path(), entry.czxid(), EntryState.BESIDE_KAZOO), zxid);
     }
 
     public void removeAll(Listener listener) {
@@ -128,28 +112,14 @@ public final class LockEntries {
         }
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
-            switch (changes.get(i)) {
-                case Change.Deleted deleted -> {
-                    String queue = ZPath.parent(deleted.path());
-                    LocalQueue local = queues.get(queue);
-                    if (local != null) {
-                        onDeleted(local, deleted.path(), committed);
-                        advance(local, queue, committed);
-                    }
+            if (changes.get(i) instanceof Change.Deleted deleted) {
+                String queue = ZPath.parent(deleted.path());
+                LocalQueue local = queues.get(queue);
+                if (local != null) {
+                    onDeleted(local, deleted.path(), committed);
+                    advance(local, queue, committed);
                 }
-                case Change.Created created
-                when KazooConflictDetector.isKazooEntry(created.path()) ->
-                    onKazoo(queues.get(ZPath.parent(created.path())), committed.zxid());
-                case Change.OfNode _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> {}
             }
-        }
-    }
-
-    /** Kazoo does not wait for existing entries, so their owners are warned, even if they hold the lock. */
-    private static void onKazoo(@Nullable LocalQueue local, long zxid) {
-        if (local != null && !local.kazooSeen) {
-            local.kazooSeen = true;
-            List.copyOf(local.all.values()).forEach(registration -> warn(registration, zxid));
         }
     }
 

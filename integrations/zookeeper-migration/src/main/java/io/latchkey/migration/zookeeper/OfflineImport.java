@@ -2,11 +2,13 @@ package io.latchkey.migration.zookeeper;
 
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.ProgressListener;
+import io.latchkey.server.backup.RestoreEpoch;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.LockPause;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,6 +31,8 @@ public final class OfflineImport {
 
     private final ProgressListener progress;
     private final List<String> notices = new ArrayList<>();
+    /** Whether transactions are missing. Only then can a lock have a holder whose session is not imported. */
+    private boolean incomplete;
 
     /** @param progress receives progress reports */
     public OfflineImport(ProgressListener progress) {
@@ -57,20 +61,22 @@ public final class OfflineImport {
         ZooKeeperFiles files = ZooKeeperFiles.scan(from, fromLogs);
         int znodes;
         DataTree tree;
+        long epoch;
+        long promised;
         target.begin();
         try {
             ZooKeeperTree found = replay(files);
             znodes = found.nodeCount();
             tree = transfer(found);
+            epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
+            promised = RestoreEpoch.after(epoch, WallClock.nowMs());
         } catch (IOException e) {
             target.abandon();
             throw e;
         }
         progress.report("writing " + to);
-        long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
-        long promised = RestoreMarker.epoch(epoch + RestoreMarker.EPOCHS_AHEAD, WallClock.nowMs());
-        target.write(
-                RestoreMarker.of(tree), epoch, promised); // The data may have come from an earlier Latchkey cluster.
+        DataTree marked = RestoreMarker.of(tree); // The data may have come from an earlier Latchkey cluster.
+        target.write(incomplete ? LockPause.of(marked) : marked, epoch, promised);
         return new ImportResult(
                 tree.zxid(), znodes, tree.sessions().size(), tree.ephemeralCount(), List.copyOf(notices));
     }
@@ -129,11 +135,13 @@ public final class OfflineImport {
     /** Checks that the logs reach the snapshot, and ensures that later transactions get higher zxids either way. */
     private void checkComplete(ZooKeeperFiles files, ZooKeeperTree tree) {
         if (files.logs().isEmpty()) {
+            incomplete = true;
             notices.add(
                     "found a snapshot but no transaction log; if ZooKeeper stores its logs in a separate dataLogDir, all"
                             + " changes after 0x" + Long.toHexString(tree.zxid()) + " are missing");
         }
         if (tree.newestChange() > tree.zxid()) {
+            incomplete = true;
             notices.add("the snapshot contains changes up to 0x" + Long.toHexString(tree.newestChange())
                     + ", but its name and the logs end at 0x" + Long.toHexString(tree.zxid())
                     + "; a log is missing, or the file was renamed");
@@ -183,6 +191,7 @@ public final class OfflineImport {
         }
         boolean begins = Zxid.epoch(zxid) > Zxid.epoch(last) && Zxid.counter(zxid) <= 1;
         if (zxid > last + 1 && !begins) {
+            incomplete = true;
             notices.add("transactions between 0x" + Long.toHexString(last) + " and 0x" + Long.toHexString(zxid)
                     + " are not in any log; if a log was deleted or is in a separate dataLogDir, changes are missing");
         }

@@ -224,6 +224,9 @@ public final class DistributedLock implements DLock {
                 result.complete(new LockInfo(path.name(), List.of(), 0));
             } else if (!outcome.ok()) {
                 retry(outcome.code());
+            } else if (queues.areElections() && outcome.get().isPaused()) {
+                // Applications use the leader's value, for example as an address, so there must be no leader.
+                result.complete(new LockInfo(path.name(), List.of(), 0));
             } else {
                 read(
                         queues.areElections()

@@ -392,8 +392,6 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     public void onStatus(EntryStatus entry) {
         if (entry.state() == EntryStatus.EntryState.GONE) {
             lose(LossReason.ENTRY_REMOVED);
-        } else if (entry.state() == EntryStatus.EntryState.BESIDE_KAZOO) {
-            queues.kazooWarnings.warnOnce(entry.path());
         }
     }
 

@@ -228,6 +228,14 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         }
     }
 
+    @Override
+    void onBlocked() {
+        if (ownerSession != null) {
+            queues.pauses.onBlocked(path, czxid, ownerSession);
+        }
+        super.onBlocked();
+    }
+
     /** Creates the queue's ancestors, then continues unless the attempt has ended. */
     void makeParents(Runnable then) {
         if (isDone()) {
@@ -311,6 +319,8 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     void fail(ResultCode code) {
         if (code == ResultCode.NO_NODE) {
             fail("the parent znode of " + path.root() + " does not exist");
+        } else if (code == ResultCode.NODE_EXISTS) {
+            fail(EntryName.MIXED_RECIPES);
         } else {
             super.fail(code);
         }
@@ -437,7 +447,6 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
             switch (entry.state()) {
                 case GRANTED -> attempt.grant(true);
                 case GONE -> attempt.failRemoved();
-                case BESIDE_KAZOO -> attempt.queues.kazooWarnings.warnOnce(entry.path());
                 default -> {}
             }
         }

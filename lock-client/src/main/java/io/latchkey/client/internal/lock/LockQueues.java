@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tracks this client's waiters and holders in all queues under one root, and ends them when the session ends. */
 final class LockQueues {
@@ -59,7 +56,7 @@ final class LockQueues {
     final ThreadHoldCounts threadHolds = new ThreadHoldCounts();
     final RecentHolds recentHolds = new RecentHolds();
     final LossLogger losses = new LossLogger();
-    final KazooWarnings kazooWarnings = new KazooWarnings();
+    final PauseLogger pauses = new PauseLogger(this);
     private final Set<SessionMember> waiting = new LinkedHashSet<>();
     private final Set<SessionMember> held = new LinkedHashSet<>();
     /** Thread-safe. */
@@ -184,28 +181,6 @@ final class LockQueues {
                 released.completeExceptionally(failure);
             }
         });
-    }
-
-    /**
-     * Warns once per queue that is shared with kazoo. By default kazoo waits only for its own entry types, so both
-     * clients may believe that they hold the lock. Confined to the event loop.
-     */
-    static final class KazooWarnings {
-        private static final Logger LOG = LoggerFactory.getLogger(KazooWarnings.class);
-        private static final int WARNED_MAX = 1_000;
-
-        private final Set<String> warned = new HashSet<>();
-
-        /** @param entry the path of this client's entry in the queue */
-        void warnOnce(String entry) {
-            String queue = entry.substring(0, entry.lastIndexOf('/'));
-            if (warned.size() < WARNED_MAX && warned.add(queue)) {
-                LOG.warn(
-                        "a kazoo client also uses {} and ignores this client's queue entries, so both can hold the lock;"
-                                + " create the kazoo lock with extra_lock_patterns=[\"-lock-\", \"__WRIT__\", \"__READ__\"]",
-                        queue);
-            }
-        }
     }
 
     /**

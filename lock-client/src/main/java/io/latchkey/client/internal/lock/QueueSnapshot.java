@@ -3,6 +3,7 @@ package io.latchkey.client.internal.lock;
 import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.PauseEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,10 +78,9 @@ final class QueueSnapshot {
         return entries.subList(0, count > 0 ? count : Math.min(1, entries.size()));
     }
 
-    /** Returns whether the queue contains kazoo entries. */
-    boolean hasKazooEntries() {
-        return entries.stream()
-                .anyMatch(entry -> entry.kind() == EntryKind.KAZOOS || entry.kind() == EntryKind.KAZOOS_READER);
+    /** Returns whether a restored cluster blocks the queue. */
+    boolean isPaused() {
+        return entries.stream().map(EntryName::name).anyMatch(PauseEntry::hasName);
     }
 
     /** Returns whether a new entry of that kind would be granted immediately. */

@@ -174,9 +174,6 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
         } else if (!outcome.ok() || outcome.get().indexOf(mine) < 0) {
             attempt.failRemoved();
         } else {
-            if (outcome.get().hasKazooEntries()) {
-                queues.kazooWarnings.warnOnce(path.entry(mine));
-            }
             decide(outcome.get().blockerOf(mine));
         }
     }

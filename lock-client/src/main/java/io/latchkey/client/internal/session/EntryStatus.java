@@ -18,8 +18,8 @@ public record EntryStatus(String path, long czxid, EntryState state) {
         GRANTED,
         /** Deleted. */
         GONE,
-        /** Unchanged, but kazoo uses the same queue. Only pushed, never part of a response. */
-        BESIDE_KAZOO
+        /** Pushed by servers of earlier releases, and ignored. */
+        UNCHANGED
     }
 
     private static final EntryState[] STATES = EntryState.values();

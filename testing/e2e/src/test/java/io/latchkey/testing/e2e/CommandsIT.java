@@ -12,10 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryForever;
-import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -257,23 +253,6 @@ class CommandsIT {
             assertThat(shell.runInProcess("status").output()).contains("WARNING: server 1: possible deadlock: ");
             first.ensureValid();
             second.ensureValid();
-        }
-    }
-
-    @Test
-    void lock_and_elect_warn_when_a_kazoo_client_joins_the_queue() throws Exception {
-        String command = "echo held; " + Shell.RUN_UNTIL_KILLED;
-        try (Program holder = shell.start("lock", "it/kazoo", "--", "sh", "-c", command);
-                Program leader = shell.start("elect", "it-kazoo", "--", "sh", "-c", command);
-                CuratorFramework kazoo = CuratorFrameworkFactory.newClient(cluster.server(1), new RetryForever(100))) {
-            holder.awaitOutput("held");
-            leader.awaitOutput("held");
-            kazoo.start();
-            for (String queue : List.of("/locks/it/kazoo", "/elections/it-kazoo")) {
-                kazoo.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(queue + "/6ce2149b__lock__");
-            }
-            holder.awaitOutput("kazoo client also uses /locks/it/kazoo");
-            leader.awaitOutput("kazoo client also uses /elections/it-kazoo");
         }
     }
 

@@ -386,6 +386,7 @@ final class Operator {
         cluster.run("sed -i \"s|^bootstrap:|&\\n  backupFile: '$PWD/survivor.backup'|\" server-*/latchkey.yaml");
         cluster.start(SERVERS);
         cluster.run("latchkey get orders/pool.max-size | grep -x " + lastSize);
+        awaitLockPause();
         // Otherwise a later start-empty would restore this backup.
         cluster.run("sed -i /backupFile:/d server-*/latchkey.yaml");
     }
@@ -409,6 +410,13 @@ final class Operator {
         long restored = allow(backedUp);
         cluster.start(SERVERS);
         fleet.awaitValues(restored, values(backedUp));
+        awaitLockPause();
+    }
+
+    /** A restored cluster reports that it grants no locks, and starts to grant them without an operator. */
+    private void awaitLockPause() throws IOException, InterruptedException {
+        cluster.run("latchkey status >status.txt 2>&1; grep 'grants no locks' status.txt");
+        cluster.until("latchkey status >status.txt 2>&1 && ! grep 'grants no locks' status.txt");
     }
 
     private void verifyDuringMishap() throws IOException, InterruptedException {

@@ -28,7 +28,7 @@ record IdentityReport(
         long acceptedEpoch,
         long servingEpoch,
         KnownCommits commits) {
-    /** Less than a restore adds to the epoch, and more than the epochs of two restored servers differ. */
+    /** More than the epochs of two servers differ if they were restored within half a day. */
     private static final long RESTORE_EPOCHS_MIN = RestoreMarker.EPOCHS_AHEAD * 3 / 4;
 
     private static final int FIELDS = 6;
