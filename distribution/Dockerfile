@@ -17,4 +17,5 @@ WORKDIR /var/lib/latchkey
 VOLUME /var/lib/latchkey
 EXPOSE 2181 2888
 ENTRYPOINT ["/opt/latchkey/bin/latchkey"]
+# The server needs a first user (LATCHKEY_BOOTSTRAP_ADMIN_PASSWORD_FILE) or LATCHKEY_CLIENT_SIGN_IN_REQUIRED=false.
 CMD ["server", "--client-address", "0.0.0.0"]

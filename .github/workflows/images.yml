@@ -29,7 +29,7 @@ jobs:
           image=latchkey:${directory#latchkey-}
           tar -xzf "$directory.tar.gz"
           docker build -t "$image" "$directory"
-          docker run -d --name latchkey --read-only --tmpfs /tmp:exec "$image"
+          docker run -d --name latchkey --read-only --tmpfs /tmp:exec -e LATCHKEY_CLIENT_SIGN_IN_REQUIRED=false "$image"
           timeout 120 sh -c 'until docker exec latchkey latchkey status; do sleep 1; done' || { docker logs latchkey; exit 1; }
           docker exec latchkey latchkey lock check -- true
           docker save -o "$directory-${{ matrix.file }}" "$image"

@@ -18,7 +18,7 @@ data:
   #ignoreZooKeeper: false
 
 client:
-  # Bind address: 127.0.0.1 accepts only local clients, 0.0.0.0 listens on all interfaces.
+  # Bind address: 127.0.0.1 accepts only local clients, 0.0.0.0 listens on all interfaces and requires a user.
   #address: 127.0.0.1
   # Plaintext client port. Set it to none to accept only TLS clients on tlsPort.
   #port: 2181
@@ -74,7 +74,8 @@ client:
   # Certificate field that contains the user name: commonName, dnsName or email. With none, certificates do not
   # authenticate users.
   #tlsUser: commonName
-  # Reject unauthenticated clients.
+  # With false, a cluster without users serves every client, also beyond loopback. With true, unauthenticated clients
+  # are always rejected. Leave it unset if the cluster has users.
   #signInRequired: false
 
 http:
@@ -163,7 +164,7 @@ http:
   #oidcCaPasswordFile: /etc/latchkey/company-ca.password
 
 #bootstrap:
-#  # If no user exists, the server creates this administrator and revokes anonymous access before it accepts clients.
+#  # If no user exists, the server creates this administrator before it accepts clients.
 #  # Existing users are never changed. Store the password in a file that only the server can read.
 #  adminUser: admin
 #  adminPasswordFile: /etc/latchkey/admin.password

@@ -120,8 +120,7 @@ networkPolicy:
 # The following resources require the Prometheus Operator.
 podMonitor:
   enabled: false
-  # Secret with a Latchkey access token under the key 'token'. Give it a role with only the rules 'read server' and
-  # 'read lock:', which reads no values.
+  # Secret with a Latchkey access token under the key 'token'. Give it the role 'monitoring', which reads no values.
   tokenSecret: ""
   labels: {}
 

@@ -1,5 +1,5 @@
-# Creates the user 'admin' with the key 'password' of the Secret latchkey-admin, and revokes anonymous access. Has no
-# effect on a cluster that already has a user.
+# Creates the user 'admin' with the key 'password' of the Secret latchkey-admin. The servers do not start without a
+# user. Has no effect on a cluster that already has one.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -2,6 +2,7 @@
 data:
   dir: /var/lib/latchkey/data
 client:
+  # Requires a user, which ../auth creates.
   address: 0.0.0.0
   # Many clients may come from one node's address.
   maxPerAddress: 0

@@ -69,8 +69,10 @@ class AdminBootstrapTest {
             String body = "{\"password\": \"another password\", \"roles\": [\"admin\"]}";
             assertThat(send(nodes, 1, ADMIN, "PUT", "access/users/ann", body).statusCode())
                     .isEqualTo(200);
-            assertThat(send(nodes, 1, ann, "DELETE", "access/users/admin", "").statusCode()).isEqualTo(204);
-            assertThat(send(nodes, 1, ann, "PUT", "access/roles/anonymous", "{\"rules\": [\"write path:/\"]}").statusCode())
+            assertThat(send(nodes, 1, ann, "DELETE", "access/users/admin", "").statusCode())
+                    .isEqualTo(204);
+            assertThat(send(nodes, 1, ann, "PUT", "access/roles/anonymous", "{\"rules\": [\"write path:/\"]}")
+                            .statusCode())
                     .isEqualTo(200);
             nodes.stop(1);
 

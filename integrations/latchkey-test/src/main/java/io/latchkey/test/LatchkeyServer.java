@@ -140,8 +140,9 @@ public final class LatchkeyServer implements AutoCloseable {
     }
 
     /**
-     * Creates a user, or replaces the password and roles of an existing one. Once a user exists, all ports require
-     * authentication; see {@link #setRole} for exceptions.
+     * Creates a user, or replaces the password and roles of an existing one. Once a user exists, the HTTP API requires
+     * authentication. Unlike a production server, this one keeps serving clients without credentials on the client
+     * port, such as those of {@link #configClient(String)}; see {@link #setRole}.
      *
      * @param password at least 8 characters
      * @param roles for example {@code service} for an application
@@ -156,7 +157,7 @@ public final class LatchkeyServer implements AutoCloseable {
 
     /**
      * Creates an access token with the given roles, for {@code ClientOptions.Builder.token}. Like the first user, it
-     * makes all ports require authentication.
+     * makes the HTTP API require authentication.
      *
      * @throws IllegalArgumentException if the server rejects the request
      */
@@ -166,7 +167,7 @@ public final class LatchkeyServer implements AutoCloseable {
 
     /**
      * Sets the rules of a role, such as {@code read orders/}. The rules of {@code anonymous} apply to clients without
-     * credentials on the client port.
+     * credentials on the client port, so {@code setRole("anonymous")} denies them as a production server does.
      *
      * @throws IllegalArgumentException if the server rejects the request
      */

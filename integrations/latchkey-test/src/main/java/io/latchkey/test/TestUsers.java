@@ -17,6 +17,15 @@ import java.util.UUID;
 /** Creates users, tokens and roles through the HTTP API, as a dedicated administrator. Not thread-safe. */
 final class TestUsers {
     private static final String ADMINISTRATOR = "latchkey-test";
+    private static final List<String> ALL_DATA = List.of(
+            "read config:",
+            "write config:",
+            "administer config:",
+            "lock lock:",
+            "administer lock:",
+            "read path:/",
+            "write path:/",
+            "read server");
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String api;
@@ -44,9 +53,10 @@ final class TestUsers {
         send("PUT", "roles/" + name, new JsonObject().put("rules", new JsonArray(rules)));
     }
 
-    /** Creates the administrator, who must be the first user. */
+    /** Creates the administrator, who must be the first user. The clients of the test itself have no credentials. */
     private void ensureAdministrator() {
         if (!begun) {
+            send("PUT", "roles/anonymous", new JsonObject().put("rules", new JsonArray(ALL_DATA)));
             send("PUT", "users/" + ADMINISTRATOR, user(password, List.of("admin")));
             begun = true;
         }

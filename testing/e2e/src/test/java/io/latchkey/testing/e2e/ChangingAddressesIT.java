@@ -76,6 +76,8 @@ class ChangingAddressesIT {
                 "1=" + name(1) + ":2888,2=" + name(2) + ":2888,3=" + name(3) + ":2888",
                 "LATCHKEY_PEERS_SECRET_FILE",
                 dir.resolve("secret").toString(),
+                "LATCHKEY_CLIENT_SIGN_IN_REQUIRED",
+                "false",
                 "LATCHKEY_DATA_DIR",
                 dir.resolve("data-" + server).toString());
         servers[server] = script(

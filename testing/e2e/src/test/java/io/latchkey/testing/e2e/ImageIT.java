@@ -39,6 +39,8 @@ class ImageIT {
                 System.getProperty("java.home"),
                 "LATCHKEY_CLIENT_PORT",
                 String.valueOf(port),
+                "LATCHKEY_CLIENT_SIGN_IN_REQUIRED",
+                "false",
                 "LATCHKEY_HTTP_PORT",
                 "0",
                 "LATCHKEY_JAVA_OPTS",

@@ -100,6 +100,9 @@ final class MemoryHarness implements AutoCloseable {
         token = send("POST", "/api/v1/access/tokens", "Basic " + basic, tokenRequest)
                 .json()
                 .getString("token");
+        List<String> rules = List.of("read config:", "write config:", "lock lock:", "read path:/", "write path:/");
+        call("PUT", "/api/v1/access/roles/anonymous", JsonObject.of("rules", rules))
+                .json();
         lease = call("POST", "/api/v1/leases", new JsonObject().put("ttlMs", LEASE_MS))
                 .json()
                 .getString("lease");

@@ -87,6 +87,7 @@ class IncidentWorkflowIT extends BrowserTestBase {
 
     /** Enables authentication and creates a user who can edit the namespace. */
     private void grantWriteAccess(String namespace) throws Exception {
+        others.send("PUT", "access/roles/anonymous", "{'rules': ['read config:']}"); // for the instances
         others.createAdministrator("ann", PASSWORD);
         open("home");
         browser.fill(".door input[name=user]", "ann");

@@ -279,6 +279,7 @@ class RolloutsIT extends BrowserTestBase {
     @Order(Integer.MAX_VALUE) // creates users
     void the_reviewer_sees_the_plan_and_publishing_the_draft_starts_the_rollout() throws Exception {
         subscribe("reviewed");
+        others.send("PUT", "access/roles/anonymous", "{'rules': ['read config:']}"); // for the instances
         others.createAdministrator("ann", PASSWORD);
         ConcurrentEditor ann = others.as("ann", PASSWORD);
         ann.send("PUT", "access/users/ben", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
