@@ -20,10 +20,23 @@ const server = async (/** @type {string} */ path, /** @type {{method: string, bo
   return cookie ? answer(200, {}) : answer(401, { type: 'urn:latchkey:problem:sign-in-required' });
 };
 
-Object.assign(globalThis, { fetch: server, localStorage: { getItem: () => 'en' }, addEventListener: () => {} });
+let reloads = 0;
+
+/** Unlike Node's own class, it does not keep the process alive. */
+class SingleTabChannel extends EventTarget {
+  postMessage() {}
+}
+
+Object.assign(globalThis, {
+  fetch: server,
+  localStorage: { getItem: () => 'en' },
+  location: { reload: () => reloads++ },
+  addEventListener: () => {},
+  BroadcastChannel: SingleTabChannel,
+});
 const js = '../../main/resources/admin-ui/js';
 // a computed path keeps the type checker from requiring types in these modules
-const { signIn, signInNeeded } = await import(`${js}/identity.js`);
+const { discarded, signIn, signInNeeded } = await import(`${js}/identity.js`);
 const api = await import(`${js}/api.js`);
 
 /** Waits for pending callbacks to run. */
@@ -44,18 +57,18 @@ test('retries a rejected request after sign-in', async () => {
   assert.deepEqual([signInNeeded.value, asked.slice(2)], [false, ['GET ann', 'PUT ann']]);
 });
 
-test('does not retry a write as a different user', async () => {
-  const reading = api.namespaces();
-  const refused = assert.rejects(api.createNamespace('orders'));
-  await settled();
-  await signIn('bob', 'secret');
-  await Promise.all([reading, refused]);
-  assert.deepEqual(asked.slice(2), ['GET bob']);
-});
-
 test('does not prompt if another tab has signed in', async () => {
   const reading = api.namespaces();
   cookie = 'ann';
   await reading;
   assert.deepEqual([signInNeeded.value, asked], [false, ['GET null', 'GET ann']]);
+});
+
+// Last, because a discarded page never continues.
+test('discards the page and its requests when a different user signs in', async () => {
+  void Promise.all([api.namespaces(), api.createNamespace('orders')]);
+  await settled();
+  void signIn('bob', 'secret');
+  await settled();
+  assert.deepEqual([discarded.value, reloads, asked], [true, 1, ['GET null', 'PUT null']]);
 });

@@ -11,7 +11,7 @@ import { Preferences } from './components/preferences.js';
 import { SignIn } from './components/sign-in.js';
 import { Skeleton } from './components/skeleton.js';
 import { language, setLanguage, t } from './i18n.js';
-import { initIdentity, me, signInNeeded } from './identity.js';
+import { discarded, initIdentity, me, signInNeeded } from './identity.js';
 import { NotFoundPage } from './pages/not-found.js';
 import { Search, SearchButton } from './search/search.js';
 import { applyTheme, health, link, route, toasts, watchCluster } from './state.js';
@@ -76,7 +76,7 @@ function App() {
 }
 
 /** Before the first sign-in, only the sign-in page renders. After a session expires, it overlays the current page. */
-const Root = () => html`${(me.value || !signInNeeded.value) && html`<${App} />`}<${SignIn} />`;
+const Root = () => !discarded.value && html`${(me.value || !signInNeeded.value) && html`<${App} />`}<${SignIn} />`;
 
 function toContent(event) {
   event.preventDefault();

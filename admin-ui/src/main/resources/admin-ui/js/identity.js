@@ -1,7 +1,6 @@
 // The current user and the sign-in flow. Inactive while no users exist.
 import { signal } from '../vendor/ui.js';
 import * as api from './api.js';
-import { t } from './i18n.js';
 
 /** @typedef {{signInRequired: boolean, name: string|null, kind: string, roles: string[]}} Me */
 
@@ -10,6 +9,9 @@ export const me = signal(/** @type {Me|null} */ (null));
 /** Whether the sign-in page is shown. The page behind it keeps its state. */
 export const signInNeeded = signal(false);
 
+/** Whether the page is about to reload, because its user is gone. It then shows nothing, and cannot be kept open. */
+export const discarded = signal(false);
+
 export const ssoAvailable = signal(false);
 
 /** Requests that are waiting for a sign-in. @type {(() => void)[]} */
@@ -17,13 +19,30 @@ const waiting = [];
 /** A sign-in request in flight. @type {Promise<unknown>} */
 let pendingSignIn = Promise.resolve();
 
+/** All tabs share the session cookie. */
+const otherTabs = new BroadcastChannel('latchkey.identity');
+
+/** Reloads the page, which clears every value, edit and cache. Never resolves, so no request continues as another user. */
+function discardPage() {
+  discarded.value = true;
+  location.reload();
+  return new Promise(() => {});
+}
+
+/** Whether this user may see what the page has loaded. Before the first user existed, it could load everything. @param {Me} user */
+const mayKeepPage = user => !me.value || me.value.name === user.name || (!me.value.signInRequired && user.roles.includes('admin'));
+
 /** Loads the current user, and shows the sign-in page if authentication is required. */
 export async function refreshIdentity() {
   const answer = await api.me();
   ssoAvailable.value = answer.provider;
-  signInNeeded.value = answer.signInRequired && !answer.signedIn;
-  if (signInNeeded.value) return;
-  if (me.value?.name !== answer.name) api.remoteTokens.clear();
+  if (answer.signInRequired && !answer.signedIn) {
+    signInNeeded.value = true;
+    return;
+  }
+  if (signInNeeded.value || me.value?.name !== answer.name) otherTabs.postMessage('signed in');
+  if (!mayKeepPage(answer)) await discardPage();
+  signInNeeded.value = false;
   me.value = answer;
   for (const go of waiting.splice(0)) go();
 }
@@ -51,24 +70,27 @@ export async function changePassword(old, fresh) {
 /** The longest time for which an unresponsive remote cluster delays the sign-out. */
 const REMOTE_SIGN_OUT_MS = 3000;
 
-/** Reloads the page to clear all of the user's data. */
+/** Also clears the user's data from every tab. */
 export async function signOut() {
   // Ending the remote sessions requires the local one.
   await Promise.race([api.signOutOfClusters().catch(() => {}), new Promise(go => { setTimeout(go, REMOTE_SIGN_OUT_MS); })]);
   await api.signOut();
-  location.reload();
+  otherTabs.postMessage('signed out');
+  await discardPage();
 }
 
-/** Waits until a user is signed in. @param {string|null} [expected] fails if a different user is signed in */
-export async function awaitSignIn(expected) {
+/** Waits until the page's user is signed in. */
+export async function awaitSignIn() {
   await pendingSignIn;
   await refreshIdentity();
   if (signInNeeded.value) await new Promise(go => { waiting.push(() => go(null)); });
-  if (expected && expected !== me.value?.name) throw new Error(t('signin.other', { name: me.value?.name }));
 }
 
-/** Runs before a rejected request is retried. A write is never retried as a different user. */
-api.authPrompts.toSignIn = method => awaitSignIn(method === 'GET' ? null : me.value?.name);
+api.authPrompts.toSignIn = awaitSignIn;
 
-// another tab may have signed in or out
+otherTabs.addEventListener('message', ({ data }) => {
+  if (data === 'signed out' && me.value) void discardPage();
+  else refreshIdentity().catch(() => {});
+});
+// A frozen tab misses the messages.
 addEventListener('visibilitychange', () => { if (!document.hidden) refreshIdentity().catch(() => {}); });

@@ -2,7 +2,7 @@
 import { computed, signal, useEffect } from '../vendor/ui.js';
 import * as api from './api.js';
 import { t } from './i18n.js';
-import { signInNeeded } from './identity.js';
+import { discarded, signInNeeded } from './identity.js';
 import { clusterHealth } from './logic/health.js';
 import { parseRoute, withoutQuery, withQuery } from './logic/routes.js';
 
@@ -49,7 +49,7 @@ export function useTitle(...parts) {
 }
 
 addEventListener('hashchange', onHash);
-addEventListener('beforeunload', e => unsavedWork.guard && e.preventDefault());
+addEventListener('beforeunload', e => unsavedWork.guard && !discarded.value && e.preventDefault());
 
 export const theme = signal(localStorage.getItem('latchkey.theme') ?? 'auto');
 

@@ -1,4 +1,4 @@
-// The roles of a new access token: by default, the namespaces and locks of one application.
+// The roles of a new access token: by default, read access to the namespace of one application.
 import { html, useState } from '../../vendor/ui.js';
 import { t } from '../i18n.js';
 import { applicationRoles } from '../logic/access.js';
@@ -20,8 +20,8 @@ export function tokenRoles(form) {
  */
 export function ApplicationRoles({ application, namespaces, roles, mayLockAny }) {
   const [chosen, setChosen] = useState(/** @type {string[]|null} */ (null));
-  const choices = mayLockAny ? ['any', 'scope', 'none'] : ['none', 'scope'];
-  const [locks, setLocks] = useState('');
+  const choices = mayLockAny ? ['none', 'scope', 'any'] : ['none', 'scope'];
+  const [locks, setLocks] = useState('none');
   const selected = chosen ?? [application.trim()].filter(name => namespaces.includes(name));
   /** @param {string} name */
   const toggle = name =>
@@ -37,7 +37,7 @@ export function ApplicationRoles({ application, namespaces, roles, mayLockAny })
   return html`<fieldset><legend>${t('tokens.namespaces')}</legend>
       <div class="row namespace-roles">${checkboxes.length ? checkboxes : t('tokens.namespaces.none')}</div></fieldset>
     <label class="field"><span>${t('nav.locks')}</span>
-      <select name="locks" value=${locks || choices[0]} onChange=${onLocks}>
+      <select name="locks" value=${locks} onChange=${onLocks}>
         ${choices.map(choice => html`<option value=${choice}>${t(`tokens.locks.${choice}`)}</option>`)}</select></label>
     ${locks === 'scope' && scope}
     <details><summary>${t('tokens.roles.other')}</summary><${RoleCheckboxes} all=${roles} /></details>`;

@@ -1,4 +1,5 @@
 // Cluster, session and znode endpoints.
+import { signal } from '../../vendor/ui.js';
 import { authorHeaders, call, callAsAdmin, json, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
@@ -29,13 +30,20 @@ export async function clients() {
 
 export const endSession = (id, reason) => callAsAdmin('DELETE', `/sessions/${id}`, { headers: authorHeaders('', reason) });
 
+/** Whether an administrator has chosen to override ACLs on the Znodes page. The server audits each such request. */
+export const overridingAcls = signal(false);
+
+/** @param {string} method @param {string} path @param {import('./transport.js').Options} options */
+const callTree = (method, path, { headers, body } = {}) =>
+  callAsAdmin(method, path, { headers: { ...headers, ...(overridingAcls.peek() ? { 'Latchkey-Override-Acl': 'true' } : {}) }, body });
+
 const at = (path, more = {}) => `/tree${query({ path, ...more })}`;
-export const znode = path => call('GET', at(path));
+export const znode = path => callTree('GET', at(path));
 export const watches = path => call('GET', `/tree/watches${query({ path })}`);
 /** @param {string} path @param {Uint8Array<ArrayBuffer>} data @param {number} [version] expected data version; omit to create the znode */
-export const writeZnode = (path, data, version) => callAsAdmin('PUT', at(path, { version }), {
+export const writeZnode = (path, data, version) => callTree('PUT', at(path, { version }), {
   headers: { 'Content-Type': 'application/octet-stream' }, body: data,
 });
 /** Copies a whole subtree. */
-export const copyZnode = (from, to) => callAsAdmin('POST', '/tree/copy', json({ from, to }));
-export const removeZnode = (path, version, all) => callAsAdmin('DELETE', at(path, { version, ...(all ? { all: 'true' } : {}) }));
+export const copyZnode = (from, to) => callTree('POST', '/tree/copy', json({ from, to }));
+export const removeZnode = (path, version, all) => callTree('DELETE', at(path, { version, ...(all ? { all: 'true' } : {}) }));

@@ -114,7 +114,7 @@ export async function call(method, path, options = {}) {
   } catch (e) {
     if (e.body?.type !== SIGN_IN_REQUIRED) throw e;
   }
-  await authPrompts.toSignIn(method);
+  await authPrompts.toSignIn();
   return send(method, path, options);
 }
 
@@ -125,8 +125,8 @@ const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
 
 /**
  * Credential prompts, installed by the components that show them. `forKey` receives whether the previous admin key was wrong and the key
- * file's path, if known. `toSignIn` receives the method of the waiting request.
- * @type {{forKey: (wrong: boolean, file?: string) => Promise<string>, toSignIn: (method: string) => Promise<void>}}
+ * file's path, if known.
+ * @type {{forKey: (wrong: boolean, file?: string) => Promise<string>, toSignIn: () => Promise<void>}}
  */
 export const authPrompts = {
   forKey: () => Promise.reject(new Error('no credential prompt is installed')),

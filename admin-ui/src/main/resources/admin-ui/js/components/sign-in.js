@@ -11,7 +11,11 @@ import { Preferences } from './preferences.js';
 
 /** Lets a user who can no longer sign in download unsaved edits. Hidden after inactivity, because a different person may be present. */
 function Unsaved() {
-  const [unsaved] = useState(() => (isUserActive() ? unsavedWork.unsaved : null));
+  const [unsaved, setUnsaved] = useState(() => (isUserActive() ? unsavedWork.unsaved : null));
+  useEffect(() => {
+    const timer = setInterval(() => isUserActive() || setUnsaved(null), 1000);
+    return () => clearInterval(timer);
+  }, []);
   return unsaved && html`<p class="row" id="unsaved"><span>${t('signin.unsaved', { name: unsaved.name })}</span>
     <${Download} name=${unsaved.name} content=${unsaved.content} /></p>`;
 }

@@ -130,10 +130,9 @@ export function useConfirmation(change, onResult) {
   /** Returns null if the dialog has something new to confirm. @param {SubmitEvent} event */
   const send = async event => {
     const asDraft = action === 'propose' || event.submitter?.getAttribute('name') === 'draft';
-    const confirmedBy = me.value?.name;
     const pending = await loadPending(ns);
     // Another user may have signed in, in another tab or while the read was waiting.
-    if (confirmedBy) await awaitSignIn(confirmedBy);
+    if (me.value?.name) await awaitSignIn();
     if (hasUnseen(affectedWork(pending, intent).warnings, warnings)) {
       refresh();
       return null;

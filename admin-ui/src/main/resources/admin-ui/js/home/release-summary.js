@@ -27,7 +27,7 @@ async function loadChanges({ namespace, number: n }) {
 }
 
 export function cachedChanges(event) {
-  const name = `${event.namespace} ${event.number} ${event.timeMs}`;
+  const name = `${event.namespace} ${event.number} ${event.timeMs} ${event.keys}`; // an event lists only readable keys
   const answer = cache.get(name) ?? loadChanges(event);
   cache.set(name, answer);
   answer.catch(() => cache.delete(name));

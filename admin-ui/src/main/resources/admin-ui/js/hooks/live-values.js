@@ -80,7 +80,10 @@ export function useKeys(ns) {
         details.value = withChanges(new Map(keys.map(one => [one.key, one])), since);
         setState({ ns, names: applyEvents(toKeyList(keys.map(one => one.key)), since) });
       },
-      onRefusal: error => setRefusal({ ns, error }),
+      onRefusal: error => {
+        setRefusal({ ns, error });
+        if (error?.status === 403) setState({ ns, names: null });
+      },
       onChanges: changes => {
         details.value = withChanges(details.peek().byKey, changes);
         setState(old => {
@@ -134,7 +137,10 @@ export function useNewest(ns, name) {
       read: signal => currentValue(ns, name, signal),
       onRead: (answer, since) => applyChanges(since) || setNewest(answer),
       onChanges: applyChanges,
-      onRefusal: setRefusal,
+      onRefusal: error => {
+        setRefusal(error);
+        if (error?.status === 403) setNewest(null);
+      },
     });
     refresh();
     return stop;

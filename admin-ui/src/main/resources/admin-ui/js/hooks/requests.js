@@ -18,7 +18,7 @@ const intervalAfter = (error, seconds) => (error?.status === 403 ? REFUSED_S : i
 /**
  * Polls `load` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
  * discarded. A null `load` disables polling. `at` is the time of the response. After a failure, the last response remains, and the page
- * warns about it. The caller handles a 404, which means that the resource is gone.
+ * warns about it, unless access was denied. The caller handles a 404, which means that the resource is gone.
  * @template [T=any]
  * @param {(() => Promise<T>)|null} load @param {number} seconds @param {unknown[]} deps
  * @return {{answer: T|null, error: (Error & {status?: number})|null, at: number|undefined, refresh: () => void}}
@@ -38,7 +38,7 @@ export function usePolled(load, seconds, deps = []) {
       const sequence = ++newest;
       const outcome = await load().then(answer => ({ answer, at: Date.now(), error: null }), error => ({ error }));
       if (sequence !== newest) return;
-      setState(old => ({ ...(old.depsKey === depsKey ? old : {}), ...outcome, depsKey }));
+      setState(old => ({ ...(old.depsKey === depsKey && outcome.error?.status !== 403 ? old : {}), ...outcome, depsKey }));
       timer = setTimeout(poll, intervalAfter(outcome.error, seconds) * 1000);
     };
     poll();

@@ -103,7 +103,7 @@ export const parseAuditDetail = detail => detail.split(NEXT).map(piece => {
 });
 
 /** Action names in audit records. */
-export const ACTIONS = ['make', 'change', 'delete', 'describe', 'expire', 'rotate', 'end overlap', 'change ACL', 'override review', 'sign in', 'sign out', 'transfer', 'back up', 'read'];
+export const ACTIONS = ['make', 'change', 'delete', 'describe', 'expire', 'rotate', 'end overlap', 'change ACL', 'override review', 'sign in', 'sign out', 'transfer', 'back up', 'override ACL', 'read'];
 
 /**
  * Parses the URL's time filter into epoch milliseconds; 0 means unbounded. `day` is in local time.

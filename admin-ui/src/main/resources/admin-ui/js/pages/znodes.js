@@ -60,12 +60,20 @@ function Watches({ path }) {
     <ul class="rules mono">${answer.sessions.slice(0, 20).map(id => html`<li><a href=${`${link('sessions')}?filter=${id}`}>${id}</a></li>`)}</ul></section>`;
 }
 
+const POLL_S = 3;
+/** Polling must not flood the audit log. */
+const AUDITED_POLL_S = 3600;
+
 export function ZnodesPage() {
   const path = route.value.query.get('path') || '/';
   useTitle(nameLabel(path), t('nav.tree'));
-  const { answer: last, error, refresh } = usePolled(() => api.znode(path), 3, [path]);
+  const overriding = api.overridingAcls.value;
+  useEffect(() => () => { api.overridingAcls.value = false; }, []);
+  const { answer: last, error, refresh } = usePolled(() => api.znode(path), overriding ? AUDITED_POLL_S : POLL_S, [path, overriding]);
   const answer = error?.status === 404 ? null : last;
   const mayWrite = usePermission('write', `path:${path}`).allowed;
+  const restricted = error?.status === 403 || answer?.acl?.every(one => one.id !== 'anyone' || one.perms !== 'cdrwa');
+  const mayOverride = usePermission('administer', 'server').allowed && (restricted || overriding);
   const [editing, setEditing] = useState(false);
   const [dialog, setDialog] = useState(/** @type {'new'|'copy'|'remove'|null} */ (null));
   const close = () => setDialog(null);
@@ -75,6 +83,8 @@ export function ZnodesPage() {
       ${editing && html`<button type="button" id="new-znode" onClick=${() => setDialog('new')}>${t('tree.new')}</button>
         <button type="button" id="copy-znode" disabled=${path === '/' || answer?.below === undefined} onClick=${() => setDialog('copy')}>${t('tree.copy')}</button>
         <button type="button" id="remove-znode" class="danger" disabled=${path === '/' || !answer} onClick=${() => setDialog('remove')}>${t('key.delete')}</button>`}
+      ${mayOverride && html`<label class="choice"><input type="checkbox" id="override-acl" role="switch" checked=${overriding}
+        onChange=${e => { api.overridingAcls.value = e.target.checked; }} />${t('tree.override')}</label>`}
       ${mayWrite && html`<label class="choice"><input type="checkbox" id="edit" role="switch" checked=${editing} onChange=${e => setEditing(e.target.checked)} />${t('tree.edit')}</label>`}</div>
     <${Owner} path=${path} />
     ${!answer && (error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`)}

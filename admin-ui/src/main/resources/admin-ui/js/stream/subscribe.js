@@ -2,7 +2,7 @@
 import { effect } from '../../vendor/ui.js';
 import { openEventStream } from '../api/urls.js';
 import { assetUrl } from '../asset-url.js';
-import { signInNeeded } from '../identity.js';
+import { me, signInNeeded } from '../identity.js';
 import { StreamHub } from './hub.js';
 
 /** Change this name whenever the message format changes, because an old worker runs as long as an old tab is open. */
@@ -20,11 +20,14 @@ let port = null;
 
 /** Without SharedWorker support, each tab runs its own hub. Hidden tabs still open no stream. */
 function connect() {
-  if (!('SharedWorker' in globalThis)) return hubOfThisTab();
+  const user = me.peek();
+  if (!user || !('SharedWorker' in globalThis)) return hubOfThisTab();
   // the Content Security Policy requires a Trusted Types policy for script URLs
   const policy = /** @type {any} */ (globalThis).trustedTypes?.createPolicy(NAME, { createScriptURL: (/** @type {string} */ url) => url });
   const url = assetUrl('js/worker.js');
-  const worker = new SharedWorker(policy ? policy.createScriptURL(url) : url, { type: 'module', name: NAME });
+  // An open stream keeps the permissions of the user who opened it, so users must not share a worker.
+  const name = `${NAME} ${user.name ?? ''}`;
+  const worker = new SharedWorker(policy ? policy.createScriptURL(url) : url, { type: 'module', name });
   worker.addEventListener('error', () => { listen(hubOfThisTab()); announce(); }, { once: true });
   return worker.port;
 }

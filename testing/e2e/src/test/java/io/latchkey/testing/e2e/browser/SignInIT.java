@@ -19,7 +19,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -394,7 +396,7 @@ class SignInIT extends BrowserTestBase {
         browser.click("dialog button.primary");
         assertThat(send("GET", "namespaces/orders/keys/pool.max", "", token)).isEqualTo(200);
         assertThat(send("GET", "namespaces/payroll/keys/api-key", "", token)).isEqualTo(403);
-        browser.see("td .badge", "service:orders");
+        browser.see("td .badge", "reader:orders");
         browser.click("button[aria-label='Revoke billing']");
         browser.click("dialog button.danger");
         browser.awaitAbsent("th", "billing");
@@ -519,11 +521,71 @@ class SignInIT extends BrowserTestBase {
         browser.see("dialog output", "uma");
         signInElsewhere("ann");
         browser.click("#publish-now");
-        browser.see("dialog .banner.bad", "now signed in as ann");
+        browser.see("#account", "ann");
+        browser.see("#meta", "Version 1");
+        browser.awaitAbsent("main .badge", "edited");
         assertThat(ann.text("authors", "pool")).isEqualTo("one");
-        browser.see("dialog output", "ann");
-        browser.click("#publish-now");
-        browser.see("#meta", "Version 2");
+    }
+
+    @Test
+    void the_next_user_of_an_expired_page_sees_no_values_or_edits_of_the_previous_one() throws Exception {
+        others.as("ann", PASSWORD).publish("salaries", "ceo", "a-million");
+        putUser("pia", PASSWORD, "editor");
+        putUser("ned", PASSWORD, "reader:orders");
+        openAs("pia", PASSWORD, "config/salaries/ceo");
+        browser.see("#publish");
+        browser.write("two-million");
+        browser.see("main .badge", "edited");
+        browser.run("window.previousUsersPage = true;");
+        putUser("pia", "another horse", "editor");
+        signIn("ned", PASSWORD);
+        browser.see("#account", "ned");
+        browser.see("main .banner.bad");
+        assertThat(browser.run("return window.previousUsersPage")).isNull();
+        assertThat(browser.run("return document.body.innerHTML + JSON.stringify([localStorage, sessionStorage])"))
+                .asString()
+                .doesNotContain("million");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.matches(".*status of 40[13].*"));
+    }
+
+    @Test
+    void signing_out_clears_the_other_tabs() {
+        openAs("ann", PASSWORD, "tree?path=/config/orders/pool.max");
+        browser.see("main pre");
+        browser.openTab(address(1, "home"), true);
+        browser.inEachTab(() -> {
+            browser.click("#account");
+            browser.click("#sign-out");
+            browser.see(".door");
+        });
+        browser.see(".door");
+        browser.await("return !document.querySelector('main')");
+    }
+
+    @Test
+    void a_protected_znode_is_shown_only_after_an_administrator_overrides_its_acl() throws Exception {
+        try (ZooKeeper owner = StockClients.connect(cluster.server(1))) {
+            owner.addAuthInfo("digest", ("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+            owner.create("/vault", "gold".getBytes(StandardCharsets.UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        }
+        openAs("ann", PASSWORD, "tree?path=/vault");
+        browser.see("main .banner.bad", "protected by an ACL");
+        browser.click("#override-acl");
+        browser.see("main pre", "gold");
+        browser.screenshot("override-acl");
+        browser.click("#edit");
+        browser.fill("main textarea", "silver");
+        browser.click("main button[type=submit]");
+        browser.see(".toast", "Saved");
+        go("access");
+        browser.click("main nav a[href$=audit]");
+        browser.see("td", "PUT /api/v1/tree /vault");
+        go("tree");
+        browser.click("main li a", "vault");
+        browser.see("main .banner.bad", "protected by an ACL");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
     }
 
     @Test
@@ -566,7 +628,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void a_page_is_marked_as_outdated_when_its_permission_is_revoked() throws Exception {
+    void a_page_drops_its_values_when_its_permission_is_revoked() throws Exception {
         ConcurrentEditor ann = others.as("ann", PASSWORD);
         ann.send("PUT", "tree?path=/shelf", "stocked");
         ann.send("PUT", "access/roles/shelf", "{'rules': ['read path:/shelf', 'read orders/']}");
@@ -574,7 +636,13 @@ class SignInIT extends BrowserTestBase {
         openAs("sal", PASSWORD, "tree?path=/shelf");
         browser.see("main pre", "stocked");
         ann.send("PUT", "access/roles/shelf", "{'rules': ['read orders/']}");
-        browser.see(".outdated", "may be out of date");
+        browser.see("main .banner.bad", "path:/shelf");
+        browser.awaitAbsent("main pre", "");
+        open("config/orders/pool.max");
+        browser.see("#fixed");
+        ann.send("PUT", "access/roles/shelf", "{'rules': ['read orders/proxied']}");
+        browser.see("main .banner.bad", "pool.max");
+        browser.awaitAbsent("#fixed", "");
         browser.openUntouched("about:blank");
         assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
     }
