@@ -144,6 +144,14 @@ public final class AuditEventRecorder {
                 AuditRecord.buildFields(by, "delete", "lock", "done", detail).put(AuditRecord.PATH, path));
     }
 
+    /** Records that an administrator exempts a request from ACLs. Fails if the record could not be written. */
+    public static Future<?> aclOverride(LocalTreeView view, RequestAttribution by, String request) {
+        return add(
+                view,
+                List.of(AuditRecord.buildFields(
+                        by, "override ACL", "server", "done", AuditRecord.abbreviate(request))));
+    }
+
     /** Writes several records atomically. Fails if they could not be written. */
     static Future<?> add(LocalTreeView view, List<JsonObject> records) {
         if (AuditTrail.node(view.tree()) == null) {

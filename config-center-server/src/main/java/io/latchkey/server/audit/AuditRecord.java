@@ -39,6 +39,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             "sign out",
             "transfer",
             "back up",
+            "override ACL",
             "read");
 
     /** The field with the znode at or under which the locks of a record are. */

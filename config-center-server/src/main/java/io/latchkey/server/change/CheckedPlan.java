@@ -3,6 +3,7 @@ package io.latchkey.server.change;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyAcls;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.effect.ChangeEffects;
@@ -54,6 +55,9 @@ record CheckedPlan(
             change.authority().require(Action.ADMINISTER, Resource.namespace(namespace));
         }
         change.authority().requireWrite(namespace, () -> write.keys(before));
+        AclCheck acls =
+                new AclCheck(new KeyAcls(before.tree(), change.authority().aclCaller()));
+        acls.requireWrite(namespace, () -> write.keys(before));
 
         Provenance by = change.by().with(change.by().approval().limitedTo(reviewRequired, rolloutRequired));
         boolean overrides = by.approval().isOverridden();
@@ -75,6 +79,7 @@ record CheckedPlan(
         if (reset != NamespaceReset.DELETED || !effects.effects().isEmpty()) {
             change.authority().requireWrite(namespace, effects::keys);
         }
+        acls.require(effects, plan.mark().isRollback());
 
         KeyedMessage missing = reviewRequired && !overrides ? ReviewCheck.missingApproval(effects) : null;
         String missingRollout = rolloutRequired && !overrides ? RolloutCheck.missingRollout(effects) : null;

@@ -186,7 +186,7 @@ public record ConfigWriter(
     }
 
     static ConfigWriteException rejection(ErrorCode error) {
-        if (error == ErrorCode.NO_AUTH) { // ACLs do not apply here.
+        if (error == ErrorCode.NO_AUTH) { // The plan has already passed the ACLs.
             return new ConfigWriteException(ConfigFailureReason.REVIEW_NEEDED, ReviewCheck.advice(Effect.Kind.PUBLISH));
         }
         String message = switch (error) {

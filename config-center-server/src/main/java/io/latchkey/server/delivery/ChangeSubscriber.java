@@ -63,7 +63,7 @@ public interface ChangeSubscriber {
     /** Called when users or roles have changed. A revoked credential ends the subscriber's request or connection instead. */
     void checkPermissions(DataTree tree, AccessPolicy policy);
 
-    /** Returns whether a key's new ACL requires a full snapshot. ACLs apply only on the client port. */
+    /** Returns whether a key's new ACL requires a full snapshot. */
     default boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
         return false;
     }

@@ -2,6 +2,7 @@ package io.latchkey.server.delivery;
 
 import io.latchkey.protocol.Sha256;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.KeyAcls;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
@@ -66,8 +67,10 @@ public record SubscriberIdentity(
         if (identity == null) {
             return key -> true;
         } else if (caller == null) {
+            KeyAcls acls = new KeyAcls(tree, Caller.UNKNOWN);
             return key -> policy.decide(identity, Action.READ, Resource.key(namespace, key))
-                    .allowed();
+                            .allowed()
+                    && acls.mayRead(new ConfigKey(namespace, key));
         }
         ReadScope scope = new ReadScopeCache().scope(policy, caller);
         return name -> {

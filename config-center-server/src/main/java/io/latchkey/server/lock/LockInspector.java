@@ -4,6 +4,7 @@ import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.MinHold;
@@ -178,7 +179,12 @@ public final class LockInspector {
         return entry != null && entry.kind() == EntryKind.WRITER ? LockMode.WRITER : LockMode.MUTEX;
     }
 
+    /** Empty if the entry is protected, because the owner reaches histories, logs and webhooks, which have no ACL. */
     static String owner(ZNode node) {
+        return AccessRules.isWorldReadable(node.acl()) ? text(node) : "";
+    }
+
+    static String text(ZNode node) {
         byte[] data = node.data();
         return data == null || data.length > OWNER_BYTES_MAX ? "" : new String(data, StandardCharsets.UTF_8);
     }

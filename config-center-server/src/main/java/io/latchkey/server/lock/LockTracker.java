@@ -349,10 +349,10 @@ final class LockTracker {
             return;
         }
         long owner = deleted.was().owner();
-        ReleaseCause byOwner = deleted.was().version() > 0
-                        && LockInspector.owner(deleted.was()).startsWith(MAX_HOLD)
-                ? ReleaseCause.MAX_HOLD
-                : ReleaseCause.RELEASED;
+        ReleaseCause byOwner =
+                deleted.was().version() > 0 && LockInspector.text(deleted.was()).startsWith(MAX_HOLD)
+                        ? ReleaseCause.MAX_HOLD
+                        : ReleaseCause.RELEASED;
         ReleaseCause how = end != null ? end : committed.txn().sessionId() == owner ? byOwner : ReleaseCause.REMOVED;
         ended.merge(how, 1L, Long::sum);
         Hold hold = hold(path, deleted.path(), deleted.was(), committed.txn().timeMs(), how.outcome);

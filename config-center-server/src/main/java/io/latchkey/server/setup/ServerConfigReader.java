@@ -172,7 +172,8 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
                 lasting,
                 TrustedProxies.of(settings.get(Settings.HTTP_PROXIES)),
                 adapters,
-                clusters);
+                clusters,
+                settings.get(Settings.CLIENT_SKIP_ACL));
     }
 
     /**

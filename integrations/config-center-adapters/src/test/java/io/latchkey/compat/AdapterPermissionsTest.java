@@ -7,6 +7,9 @@ import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.http.AuthenticatedServerTestBase;
 import io.latchkey.server.http.HttpTestServer;
 import io.latchkey.server.settings.Setting;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.Request;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -101,5 +104,23 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
         HttpResponse<String> response = get("/spring/orders/prod", authorization);
         assertThat(response.statusCode()).isEqualTo(403);
         assertThat(response.body()).contains("orders-prod").doesNotContain("99");
+    }
+
+    @Test
+    void no_adapter_returns_a_key_that_an_acl_protects() {
+        List<Acl> owner = List.of(new Acl(Acl.ALL, new Id("digest", "owner:hash")));
+        call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/open", "public", "Authorization", admin);
+        call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/pin", "classified", "Authorization", admin);
+        String nacos = "/nacos/v1/cs/configs?tenant=vault&group=DEFAULT_GROUP&dataId=pin";
+        List<String> paths =
+                List.of("/spring/vault/default", "/apollo/configfiles/json/vault/default/application", nacos);
+        paths.forEach(path -> assertThat(get(path, admin).body()).as(path).contains("classified"));
+
+        server.submit(new Request.SetAcl("/config/vault/pin", owner, Request.ANY_VERSION));
+
+        paths.forEach(path -> assertThat(get(path, admin).body()).as(path).doesNotContain("classified"));
+        assertThat(get(paths.getFirst(), admin).body()).contains("public");
+        assertThat(call(HttpMethod.DELETE, nacos, "", "Authorization", admin).statusCode())
+                .isEqualTo(403);
     }
 }

@@ -39,6 +39,11 @@ public final class AccessRules {
         return false;
     }
 
+    /** Returns whether the ACL lets a client without credentials read, from any address. */
+    public static boolean isWorldReadable(List<Acl> acl) {
+        return allows(acl, Acl.READ, Caller.UNKNOWN);
+    }
+
     private static boolean grantsTo(Id granted, Caller caller) {
         if (granted.equals(Id.ANYONE)) {
             return true;

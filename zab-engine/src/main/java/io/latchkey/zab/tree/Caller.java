@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public record Caller(List<Id> ids, boolean trusted, List<Metadata> metadata) {
     public static final Caller SERVER = new Caller(List.of(), true);
 
+    /** A caller that only the {@code world} entries of an ACL match. */
+    public static final Caller UNKNOWN = new Caller(List.of(), false);
+
     private static final Metadata DELEGATION = new Metadata("delegate", "");
 
     /**

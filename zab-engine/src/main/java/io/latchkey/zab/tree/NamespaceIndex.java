@@ -68,7 +68,8 @@ final class NamespaceIndex {
                         nodes,
                         after - before,
                         memoryBytes,
-                        NamespaceUse.retained(after) - NamespaceUse.retained(before)));
+                        NamespaceUse.retained(after) - NamespaceUse.retained(before),
+                        NamespaceUse.restricted(now) - NamespaceUse.restricted(was)));
     }
 
     /** Adds the usage of znodes at or under {@code path}. */
@@ -80,8 +81,9 @@ final class NamespaceIndex {
         NamespaceUse now = usage(name)
                 .plus(
                         path.startsWith(VALUES)
-                                ? new NamespaceUse(more.nodes(), more.bytes(), more.memoryBytes(), 0)
-                                : new NamespaceUse(0, 0, more.memoryBytes(), more.retainedBytes()));
+                                ? new NamespaceUse(
+                                        more.nodes(), more.bytes(), more.memoryBytes(), 0, more.restrictedNodes())
+                                : new NamespaceUse(0, 0, more.memoryBytes(), more.retainedBytes(), 0));
         return new NamespaceIndex(now.equals(NamespaceUse.NONE) ? byName.removing(name) : byName.putting(name, now));
     }
 

@@ -1,5 +1,7 @@
 package io.latchkey.zab.tree;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The resource usage of a configuration namespace.
  *
@@ -8,16 +10,21 @@ package io.latchkey.zab.tree;
  * @param memoryBytes the heap usage of everything that is stored for the namespace, see {@link DataTree#memoryBytes()}
  * @param retainedBytes the total length of the versions (including the current ones), drafts, gray releases and
  *     schemas, without their metadata
+ * @param restrictedNodes the number of {@code nodes} whose ACL is not {@link Acl#OPEN}
  */
-public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retainedBytes) {
-    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0, 0);
+public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retainedBytes, long restrictedNodes) {
+    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0, 0, 0);
 
     /** The tree does not parse stored records, so it assumes that this many bytes of each are metadata. */
     private static final int METADATA_BYTES = 256;
 
     /** The usage of one znode. */
-    static NamespaceUse of(int dataLength, long memoryBytes) {
-        return new NamespaceUse(1, dataLength, memoryBytes, retained(dataLength));
+    static NamespaceUse of(NodeView node, long memoryBytes) {
+        return new NamespaceUse(1, node.dataLength(), memoryBytes, retained(node.dataLength()), restricted(node));
+    }
+
+    static int restricted(@Nullable NodeView node) {
+        return node == null || node.acl().equals(Acl.OPEN) ? 0 : 1;
     }
 
     static int retained(int dataLength) {
@@ -29,6 +36,7 @@ public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retain
                 nodes + more.nodes,
                 bytes + more.bytes,
                 memoryBytes + more.memoryBytes,
-                retainedBytes + more.retainedBytes);
+                retainedBytes + more.retainedBytes,
+                restrictedNodes + more.restrictedNodes);
     }
 }

@@ -113,9 +113,9 @@ public final class TreeLoader {
         int pathLength = above.pathLength + 1 + name.length();
         long memory = count(TreeDigest.path(above.pathHash, name), pathLength, name, node);
         if (above.isInNamespace) {
-            above.below = above.below.plus(below).plus(NamespaceUse.of(node.dataLength(), memory));
+            above.below = above.below.plus(below).plus(NamespaceUse.of(node, memory));
         } else if (above.isAboveNamespaces) {
-            NamespaceUse all = below.plus(NamespaceUse.of(node.dataLength(), memory));
+            NamespaceUse all = below.plus(NamespaceUse.of(node, memory));
             namespaces = namespaces.plus(above.pathOf(name), all);
         }
         if (above.childPrefix != null) {

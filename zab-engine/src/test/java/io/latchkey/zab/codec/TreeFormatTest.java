@@ -113,7 +113,7 @@ class TreeFormatTest {
         DataTree tree = leader.tree();
         assertThat(tree.namespaceUses()).containsOnlyKeys("app", "gone", "other");
         assertThat(tree.namespaceUse("app"))
-                .isEqualTo(new NamespaceUse(3, 7, empty + 4 + 3 + 256 + "/config/app/b/c".length() + 1, 0));
+                .isEqualTo(new NamespaceUse(3, 7, empty + 4 + 3 + 256 + "/config/app/b/c".length() + 1, 0, 0));
         assertThat(tree.namespaceUse("gone").nodes()).as("remaining keys").isZero();
         assertThat(read(write(tree)).namespaceUses()).isEqualTo(tree.namespaceUses());
         assertThat(read(write(tree)).memoryBytes()).isEqualTo(tree.memoryBytes());

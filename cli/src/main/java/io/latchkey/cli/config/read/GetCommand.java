@@ -32,7 +32,11 @@ public final class GetCommand extends KeyCommand {
             description = "Do not append a newline.")
     private boolean exact;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Write the value to FILE instead of standard output. A new file is readable only by its owner.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description =
+                    "Write the value to FILE instead of standard output. A new file is readable only by its owner.")
     private @Nullable Path file;
 
     @Option(

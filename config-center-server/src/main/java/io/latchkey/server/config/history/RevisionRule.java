@@ -3,17 +3,21 @@ package io.latchkey.server.config.history;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.TraceContext;
+import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Context;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +54,8 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
         if (op instanceof Txn.Create create) {
             ConfigKey key = create.data() == null ? null : ConfigKey.fromPath(create.path());
             return key == null ? List.of() : record(before, key, create.data(), create.acl(), 0, context);
+        } else if (op instanceof Txn.SetAcl set) {
+            return protectVersions(before, set);
         }
         byte[] value = op instanceof Txn.SetData set ? set.data() : null;
         String path = op instanceof Txn.SetData set ? set.path() : op instanceof Txn.Delete delete ? delete.path() : "";
@@ -65,6 +71,26 @@ public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) im
                         was.acl(),
                         value == null ? was.stat().ephemeralOwner() : 0,
                         context);
+    }
+
+    /** The history has a copy of the value, so an ACL that hides a key must hide its public versions too. */
+    private static List<Txn> protectVersions(DataTree before, Txn.SetAcl set) {
+        ConfigKey key = AccessRules.isWorldReadable(set.acl()) ? null : ConfigKey.fromPath(set.path());
+        ZNode history = key == null ? null : before.node(key.historyPath());
+        if (key == null || history == null) {
+            return List.of();
+        }
+        List<Txn> txns = new ArrayList<>();
+        for (String name : history.childNames().stream().sorted().toList()) {
+            ZNode version = history.child(name);
+            if (version != null && AccessRules.isWorldReadable(version.acl())) {
+                txns.add(new Txn.SetAcl(
+                        key.historyPath() + "/" + name,
+                        ConfigTree.readers(set.acl()),
+                        Stat.nextVersion(version.aversion())));
+            }
+        }
+        return txns;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.Caller;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ public interface Authority {
     /** Returns why the action is denied, or null if it is allowed. */
     @Nullable
     String denial(Action action, Resource resource);
+
+    /** Returns the IDs that the ACLs of znodes are checked against. */
+    default Caller aclCaller() {
+        return Caller.SERVER;
+    }
 
     /** @throws ConfigWriteException if the action is denied */
     default void require(Action action, Resource resource) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.admin;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.discovery.Service;
 import io.latchkey.server.discovery.ServiceInstance;
 import io.latchkey.server.discovery.ServiceScan;
@@ -37,13 +38,19 @@ public record ServiceRoutes(HttpLoopContext loop) {
         int instances = request.query(INSTANCES, INSTANCES_DEFAULT, 0, LIMIT_MAX);
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {
-            ServiceScan.Result found = new ServiceScan(tree, caller::canRead).list(names, limit, instances);
+            ServiceScan.Result found =
+                    new ServiceScan(tree, path -> isReadable(caller.at(tree), path)).list(names, limit, instances);
             return ApiResponse.ok(new JsonObject()
                     .put("total", found.total())
                     .put("complete", found.complete())
                     .put("nowMs", loop.wallClockMs())
                     .put("services", ApiJson.array(found.services(), service -> json(service))));
         });
+    }
+
+    /** A registration can be its name, which the ACL of the parent protects. */
+    private static boolean isReadable(AuthenticatedCaller caller, String path) {
+        return caller.canRead(path) && !caller.isHiddenByAcl(path) && !caller.isHiddenByAcl(ZPath.parent(path));
     }
 
     private static Predicate<String> nameFilter(ApiRequest request) {

@@ -13,6 +13,7 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.CheckLevel;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.http.config.ConfigWriteService;
+import io.latchkey.server.http.support.AclOverride;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -38,7 +39,6 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -126,7 +126,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     /** Lists the watchers of a znode on this server. Empty for callers that may not read it. */
     private void watches(ApiRequest request) {
         String path = path(request);
-        boolean seen = request.caller().canRead(path);
+        boolean seen = request.caller().canRead(path) && !request.caller().isHiddenByAcl(path);
         request.respond(loop.withTimeout(
                         loop.dependencies().report().apply(loop.view()).watches())
                 .map(list -> {
@@ -153,6 +153,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     }
 
     private static JsonObject json(ConfigReader reader, ReadScope scope, String path, ZNode node) {
+        byte[] data = reader.data(scope, path, node);
         JsonArray children = new JsonArray();
         NodeVisibilityFilter.childNames(scope, path, node).stream()
                 .sorted()
@@ -167,7 +168,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         if (whole) {
             json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json)).put("below", countDescendants(node, 0));
         }
-        return ApiJson.putBytes(json, "data", reader.data(scope, path, node));
+        return ApiJson.putBytes(json, "data", data);
     }
 
     /** Omits password hashes. */
@@ -273,9 +274,13 @@ public record TreeRoutes(HttpLoopContext loop) {
         submit(request, path, steps.size() == 1 ? steps.get(0) : new Request.Multi(steps), ApiResponse.noContent());
     }
 
-    /** An untrusted caller with the visitor's identity, so that ACLs apply and system znodes stay protected. */
-    static Caller asClientCaller(AuthenticatedCaller caller) {
-        Caller anonymous = new Caller(List.of(new Id("ip", caller.address())), false);
+    /** A client with the visitor's identity, so that ACLs apply and system znodes stay protected. */
+    private static Caller asClientCaller(ApiRequest request) {
+        AuthenticatedCaller caller = request.caller();
+        // The leader checks no roles for a trusted caller, so client.skipAcl does not suffice.
+        Caller anonymous = new Caller(
+                caller.aclCaller().ids(),
+                AclOverride.isRequested(request.context().request()));
         return caller.attribution()
                 .addOrigin(
                         caller.isAuthenticated()
@@ -287,7 +292,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         loop.requireServing();
         CheckLevel level = ConfigWriteService.requestedLevel(request);
         Note note = request.note(0);
-        Caller caller = asClientCaller(request.caller());
+        Caller caller = asClientCaller(request);
         request.respond(loop.withTimeout(loop.view().sync())
                 .compose(before -> ClientWriteValidator.requireValid(
                                 request.context().vertx(), loop.expansions(), before, change, level)
@@ -324,7 +329,8 @@ public record TreeRoutes(HttpLoopContext loop) {
                 ProblemException.conflict("znode '" + path + "' was modified concurrently; read it again and retry");
             case NO_AUTH ->
                 ProblemException.notAllowed("permission denied: znode '" + path
-                        + "' is protected by its ACL, by a review or rollout requirement, or by the server");
+                        + "' is protected by its ACL, by a review or rollout requirement, or by the server. If it has an ACL, "
+                        + AclOverride.ADVICE);
             default -> ProblemException.conflict("cannot modify znode '" + path + "': " + error);
         };
     }

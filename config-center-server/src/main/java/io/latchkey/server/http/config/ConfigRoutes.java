@@ -257,7 +257,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
 
     /** Returns one page of the keys that the caller may read. */
     private KeyIndex.Page page(AuthenticatedCaller caller, String namespace, ZNode node, String after, int limit) {
-        if (caller.isAllowed(Action.READ, Resource.namespace(namespace))) {
+        if (caller.canReadAllKeys(namespace)) {
             return loop.keys().page(node, after, limit);
         }
         List<String> keys = new ArrayList<>();

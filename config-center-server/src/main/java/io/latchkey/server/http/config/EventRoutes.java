@@ -2,6 +2,7 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyIndex;
@@ -195,6 +196,11 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         }
 
         @Override
+        public boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
+            return request.caller().isAffectedByAcl(key, before, after);
+        }
+
+        @Override
         public boolean isFull() {
             return done;
         }
@@ -330,6 +336,11 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
                     feed.resync();
                 }
             }
+        }
+
+        @Override
+        public boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
+            return caller.isAffectedByAcl(key, before, after);
         }
 
         private boolean readsMore(AuthenticatedCaller one, AuthenticatedCaller other, DataTree tree) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
@@ -262,6 +263,11 @@ final class SubscriptionPoll implements ChangeSubscriber {
         if (!done) {
             respond(cursor.complete());
         }
+    }
+
+    @Override
+    public boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
+        return request.caller().isAffectedByAcl(key, before, after);
     }
 
     @Override

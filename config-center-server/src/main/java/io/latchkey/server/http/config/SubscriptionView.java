@@ -9,6 +9,7 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.ProtectedKeys;
 import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
@@ -56,7 +57,7 @@ final class SubscriptionView {
 
     /** See {@link SubscriptionCursor#scopeOf}. */
     long scope(DataTree tree) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(ProtectedKeys.fingerprint(tree, subscriber.namespace()));
         if (!caller.isAllowed(Action.READ, Resource.namespace(subscriber.namespace()))) {
             caller.policy().rolesOf(caller.identity()).stream()
                     .flatMap(role -> role.rules().stream())
@@ -77,25 +78,27 @@ final class SubscriptionView {
                 tree,
                 subscriber.namespace(),
                 zxid,
-                HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
+                HeldKeys.of(keys.stream().filter(key -> includes(tree, key)).toList())
+                        .sample());
     }
 
     /** Returns why the subscriber must not reload its values from this tree, or null. */
     @Nullable
     Withheld withheld(DataTree tree) {
         String namespace = subscriber.namespace();
-        return held.check(tree, namespace, key -> caller.canReadKey(namespace, key));
+        return held.check(tree, namespace, key -> caller.at(tree).canReadKey(namespace, key));
     }
 
-    private boolean includes(String key) {
-        return subscriber.subscribesTo(key) && caller.canReadKey(subscriber.namespace(), key);
+    private boolean includes(DataTree tree, String key) {
+        return subscriber.subscribesTo(key) && caller.at(tree).canReadKey(subscriber.namespace(), key);
     }
 
     /** Returns the published changes that reach the subscriber. */
     List<KeyChange> filter(List<KeyChange> changes, DataTree tree) {
         Map<String, KeyChange> gray = overlay.values(tree);
         return changes.stream()
-                .filter(change -> includes(change.key().key())
+                .filter(change -> subscriber.subscribesTo(change.key().key())
+                        && caller.at(tree).canReadVersion(change)
                         && !gray.containsKey(change.key().key()))
                 .toList();
     }
@@ -152,7 +155,7 @@ final class SubscriptionView {
             KeyChange value = gray.containsKey(key)
                     ? gray.get(key)
                     : GrayOverlay.published(config, new ConfigKey(subscriber.namespace(), key));
-            if ((!value.isDeletion() || gray.containsKey(key)) && includes(key)) {
+            if ((!value.isDeletion() || gray.containsKey(key)) && includes(tree, key)) {
                 page.add(value);
                 bytes += bytes(value);
             }

@@ -4,6 +4,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.FencingTokenText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.http.support.AclOverride;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
@@ -53,6 +54,10 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         LockParameters wanted = LockParameters.of(kind, name, body, managed, idleMs - idleMs / WAIT_SHARE);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         loop.requireServing();
+        if (!request.caller().acls().mayCreateUnder(kind.path(name))) {
+            throw ProblemException.notAllowed(
+                    "permission denied: znode '" + kind.path(name) + "' is protected by an ACL; " + AclOverride.ADVICE);
+        }
         RequestLimiter.beginLockRequest(
                 request.context(), loop.dependencies().leases().isNearlyFull());
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {

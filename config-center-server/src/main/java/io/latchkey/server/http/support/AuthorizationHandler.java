@@ -147,7 +147,9 @@ public final class AuthorizationHandler {
             Responses.fail(context, ProblemException.notServing());
             return;
         } else if (credentials.isOpen()) {
-            AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
+            AdminKey key = endpoint.administrative() || AclOverride.isRequested(context.request())
+                    ? loop.config().adminKey()
+                    : null;
             ProblemException problem = key == null ? null : adminKeyProblem(key, context.request());
             if (problem == null) {
                 enter(context, endpoint, Authentication.of(key == null ? Identity.ANYBODY : Identity.ADMIN_KEY));
@@ -158,7 +160,9 @@ public final class AuthorizationHandler {
             return;
         }
         Future<Authentication> authentication = credentials.authenticate(context.request());
-        if (endpoint.permission().verb() == Action.ADMINISTER && !endpoint.requiresSync()) {
+        boolean administers =
+                endpoint.permission().verb() == Action.ADMINISTER || AclOverride.isRequested(context.request());
+        if (administers && !endpoint.requiresSync()) {
             // This server may lag, and must not accept a user that was deleted on another server.
             authentication = authentication.compose(
                     identity -> loop.withTimeout(loop.view().sync()).map(identity));
@@ -235,9 +239,28 @@ public final class AuthorizationHandler {
             SSLSession session = context.request().connection().sslSession();
             endWhen(context, () -> tls.revocationReason(session) != null, Invalidation.CERTIFICATE_REVOKED);
         }
+        if (AclOverride.isRequested(context.request())) {
+            proceedWithoutAcls(context);
+        } else {
+            proceed(context);
+        }
+    }
+
+    private static void proceed(RoutingContext context) {
         if (!context.response().ended()) {
             context.next();
         }
+    }
+
+    private void proceedWithoutAcls(RoutingContext context) {
+        context.request().pause();
+        AclOverride.grant(loop, caller(context), context.request())
+                .andThen(_ -> context.request().resume())
+                .onSuccess(_ -> {
+                    context.put(VISITOR, caller(context).skippingAcls());
+                    proceed(context);
+                })
+                .onFailure(failure -> reject(context, ProblemException.of(failure, false)));
     }
 
     /** The admin key and the CRLs are not in the tree, so {@link CredentialBindings} cannot observe their changes. */
@@ -258,7 +281,12 @@ public final class AuthorizationHandler {
                         adapter.channel(endpoint.template()),
                         RequestOrigin.httpChannel(endpoint.template(), authentication)),
                 program == null ? "" : program);
-        AuthenticatedCaller caller = new AuthenticatedCaller(authentication, credentials.policy(), origin);
+        AuthenticatedCaller caller = new AuthenticatedCaller(
+                authentication,
+                credentials.policy(),
+                origin,
+                loop.view()::tree,
+                loop.config().skipAcl());
         context.put(VISITOR, caller);
         context.put(LOOP, loop);
         return caller;

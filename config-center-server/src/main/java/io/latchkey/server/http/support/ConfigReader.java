@@ -5,6 +5,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.KeyAcls;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.draft.Draft;
@@ -42,7 +43,7 @@ public final class ConfigReader {
     ConfigReader(ReadAuditor auditor, DataTree tree, AuthenticatedCaller caller) {
         this.auditor = auditor;
         this.tree = tree;
-        this.caller = caller;
+        this.caller = caller.at(tree);
     }
 
     private void audit(Resource target, boolean allowed) {
@@ -60,22 +61,37 @@ public final class ConfigReader {
     }
 
     private void require(String namespace, String key) {
+        require(namespace, key, caller.canReadKey(namespace, key));
+    }
+
+    private void require(String namespace, String key, boolean allowed) {
         Resource target = Resource.key(namespace, key);
-        boolean allowed = caller.isAllowed(Action.READ, target);
         audit(target, allowed);
         if (!allowed) {
-            throw ProblemException.notAllowed("permission denied for '" + namespace + "/" + key + "'");
+            throw caller.isAllowed(Action.READ, target)
+                    ? protectedByAcl(new ConfigKey(namespace, key).path())
+                    : ProblemException.notAllowed("permission denied for '" + namespace + "/" + key + "'");
         }
     }
 
+    private static ProblemException protectedByAcl(String path) {
+        return ProblemException.notAllowed(
+                "permission denied: znode '" + path + "' is protected by an ACL; " + AclOverride.ADVICE);
+    }
+
     public byte[] value(ConfigKeyEntry entry) {
-        require(entry.key());
+        value(versionOf(entry));
         return entry.value();
+    }
+
+    /** An entry may be from an earlier point in time. */
+    private static KeyChange versionOf(ConfigKeyEntry entry) {
+        return new KeyChange(entry.key(), entry.newest(), entry.value());
     }
 
     /** Returns the value of a version, or null if it is a deletion. */
     public byte @Nullable [] value(KeyChange change) {
-        require(change.key());
+        require(change.key().namespace(), change.key().key(), caller.canReadVersion(change));
         return change.value();
     }
 
@@ -113,19 +129,33 @@ public final class ConfigReader {
      * Returns the data of a znode, or null if it has none or is not fully visible.
      *
      * @param scope the read scope of the caller
+     * @throws ProblemException if an ACL denies the read
      */
     public byte @Nullable [] data(ReadScope scope, String path, ZNode node) {
+        Resource target = Resource.path(path);
+        if (caller.isHiddenByAcl(path) || isOfProtectedKey(path, target)) {
+            audit(target, false);
+            throw protectedByAcl(path);
+        }
         byte[] data = scope.of(path) == Visibility.ALL ? node.data() : null;
         if (data != null) {
-            audit(Resource.path(path), true);
+            audit(target, true);
         }
         return data;
+    }
+
+    /** The versions and drafts of a key may predate its ACL. */
+    private boolean isOfProtectedKey(String path, Resource target) {
+        ConfigKey key = target.kind() == Resource.ResourceType.CONFIG && !target.isNamespaceRecord()
+                ? ConfigKey.fromPath(ConfigKey.ROOT + "/" + target.name())
+                : null;
+        return key != null && !key.path().equals(path) && !caller.acls().mayRead(key);
     }
 
     /** Starts a read of many keys, which is audited as one read of the namespace. */
     public Bulk bulk(String namespace) {
         Resource target = Resource.namespace(namespace);
-        boolean all = caller.isAllowed(Action.READ, target);
+        boolean all = caller.canReadAllKeys(namespace);
         boolean some = all || caller.canReadAnyUnder(target);
         audit(target, some);
         return new Bulk(namespace, all);
@@ -133,12 +163,10 @@ public final class ConfigReader {
 
     /** Returns the changes that the caller may read. Returns the same list if that is all of them. */
     public List<KeyChange> readable(String namespace, List<KeyChange> changes) {
-        if (caller.isAllowed(Action.READ, Resource.namespace(namespace))) {
-            return changes;
-        }
-        List<KeyChange> readable = changes.stream()
-                .filter(change -> caller.canReadKey(change.key()))
-                .toList();
+        Predicate<KeyChange> allowed = caller.isAllowed(Action.READ, Resource.namespace(namespace))
+                ? caller.acls()::mayRead
+                : caller::canReadVersion;
+        List<KeyChange> readable = changes.stream().filter(allowed).toList();
         return readable.size() == changes.size() ? changes : readable;
     }
 
@@ -176,6 +204,7 @@ public final class ConfigReader {
     public final class Bulk {
         private final String namespace;
         private final boolean all;
+        private final KeyAcls acls = caller.acls();
 
         private Bulk(String namespace, boolean all) {
             this.namespace = namespace;
@@ -201,14 +230,14 @@ public final class ConfigReader {
         }
 
         public byte[] value(ConfigKeyEntry entry) {
-            authorize(entry.key());
+            value(versionOf(entry));
             return entry.value();
         }
 
         /** Returns the value of a version, or null if it is a deletion. */
         public byte @Nullable [] value(KeyChange change) {
             authorize(change.key());
-            return change.value();
+            return acls.mayRead(change) ? change.value() : ConfigReader.this.value(change);
         }
 
         /** Returns the gray or else the published value, or null if the key is absent or unreadable. */

@@ -186,7 +186,9 @@ public final class HttpAuthenticator {
         return new AuthenticatedCaller(
                 isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
                 policy(),
-                new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""));
+                new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""),
+                loop.view()::tree,
+                loop.config().skipAcl());
     }
 
     /**

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxies the proxies whose forwarding headers are trusted
  * @param compat the other configuration centers whose clients are served
  * @param remoteClusters the other clusters that the admin UI shows
+ * @param skipAcl whether the ACLs of znodes are ignored
  */
 public record HttpConfig(
         String address,
@@ -36,7 +37,8 @@ public record HttpConfig(
         Lifetimes lifetimes,
         TrustedProxies proxies,
         CompatConfig compat,
-        RemoteClusters remoteClusters) {
+        RemoteClusters remoteClusters,
+        boolean skipAcl) {
     /**
      * Lifetime settings.
      *
@@ -69,7 +71,8 @@ public record HttpConfig(
                 Lifetimes.USUAL,
                 TrustedProxies.NONE,
                 CompatConfig.NONE,
-                RemoteClusters.NONE);
+                RemoteClusters.NONE,
+                false);
     }
 
     /**
@@ -96,7 +99,8 @@ public record HttpConfig(
     }
 
     public HttpConfig withLimits(HttpLimits others) {
-        return new HttpConfig(address, port, loops, others, adminKey, tls, lifetimes, proxies, compat, remoteClusters);
+        return new HttpConfig(
+                address, port, loops, others, adminKey, tls, lifetimes, proxies, compat, remoteClusters, skipAcl);
     }
 
     /** @param bytes see {@link HttpLimits#memoryBytes} */
@@ -105,11 +109,13 @@ public record HttpConfig(
     }
 
     public HttpConfig withAdminKey(@Nullable AdminKey key) {
-        return new HttpConfig(address, port, loops, limits, key, tls, lifetimes, proxies, compat, remoteClusters);
+        return new HttpConfig(
+                address, port, loops, limits, key, tls, lifetimes, proxies, compat, remoteClusters, skipAcl);
     }
 
     public HttpConfig withTls(@Nullable ServerTls with) {
-        return new HttpConfig(address, port, loops, limits, adminKey, with, lifetimes, proxies, compat, remoteClusters);
+        return new HttpConfig(
+                address, port, loops, limits, adminKey, with, lifetimes, proxies, compat, remoteClusters, skipAcl);
     }
 
     public TokenLifetimePolicy tokenLives() {

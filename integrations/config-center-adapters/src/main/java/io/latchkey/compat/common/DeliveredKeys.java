@@ -44,7 +44,10 @@ public record DeliveredKeys(List<String> names) {
         List<String> names = new ArrayList<>();
         for (String namespace : namespaces) {
             HeldKeys.matching(
-                            tree, namespace, key -> requested.test(namespace, key) && caller.canReadKey(namespace, key))
+                            tree,
+                            namespace,
+                            key -> requested.test(namespace, key)
+                                    && caller.at(tree).canReadKey(namespace, key))
                     .names()
                     .forEach(key -> names.add(namespace + "/" + key));
         }
@@ -86,7 +89,8 @@ public record DeliveredKeys(List<String> names) {
                     .map(name -> name.substring(prefix.length()))
                     .filter(key -> new ConfigKey(namespace, key).validationError() == null)
                     .toList();
-            Withheld reason = HeldKeys.of(keys).check(tree, namespace, key -> caller.canReadKey(namespace, key));
+            Withheld reason = HeldKeys.of(keys)
+                    .check(tree, namespace, key -> caller.at(tree).canReadKey(namespace, key));
             if (reason != null) {
                 throw ProblemException.withheld(reason, namespace);
             }

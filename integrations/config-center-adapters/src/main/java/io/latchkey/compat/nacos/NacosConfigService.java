@@ -111,7 +111,10 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         return listened.md5().isEmpty()
                 ? null
                 : new HeldKeys(List.of(listened.key().name()))
-                        .check(tree, namespace, key -> requester.caller().canReadKey(namespace, key));
+                        .check(
+                                tree,
+                                namespace,
+                                key -> requester.caller().at(tree).canReadKey(namespace, key));
     }
 
     /** @throws ProblemException if the key is {@link #withheld} */
@@ -137,6 +140,9 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
         String known = wanted.casMd5();
         WriteCondition condition = WriteCondition.NONE;
         if (!known.isEmpty()) {
+            if (!caller.at(tree).acls().mayRead(key)) {
+                loop.reader(tree, caller).require(key); // The comparison would confirm a guess of the value.
+            }
             ConfigKeyEntry live = new ConfigTree(tree).get(key);
             if (live != null && !contents.md5(live.value()).equals(known)) {
                 return Future.succeededFuture(false);

@@ -46,7 +46,11 @@ public final class SimLockRoutes {
         sessions = new LeaseSessions(
                 loop,
                 new AuthenticatedCaller(
-                        Authentication.of(Identity.ANYBODY), AccessPolicy.OPEN, new RequestOrigin("", "", "")));
+                        Authentication.of(Identity.ANYBODY),
+                        AccessPolicy.OPEN,
+                        new RequestOrigin("", "", ""),
+                        loop.view()::tree,
+                        false));
     }
 
     /**
