@@ -127,7 +127,7 @@ public final class SettingsLoader {
     private Map<Setting<?>, SourcedValue> zooKeeper(Path file, String text, Map<Setting<?>, SourcedValue> overrides) {
         String name = file.getFileName().toString();
         Path folder = file.toAbsolutePath().resolveSibling("");
-        ZooCfg cfg = ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), problems);
+        ZooCfg cfg = ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), overrides.keySet(), problems);
         if (!overrides.containsKey(Settings.ID)) {
             SourcedValue id = myId(cfg, overrides, name);
             if (id != null) {
@@ -139,27 +139,11 @@ public final class SettingsLoader {
             cfg.addPortsOf(Integer.parseInt(id.text().strip()));
         }
         cfg.disablePlaintextIfTlsOnly();
-        if (!overrides.containsKey(Settings.CLIENT_TLS_REVOKED)) {
-            ZooCfgAccess.skipRevocationWithoutCrls(cfg);
-        }
         notices.addAll(cfg.notices);
         if (!cfg.ignoredKeys.isEmpty()) {
-            notices.add(name + ": ignoring unsupported keys: " + String.join(", ", cfg.ignoredKeys)
-                    + encryptionNotice(cfg));
+            notices.add(name + ": ignoring unsupported keys: " + String.join(", ", cfg.ignoredKeys));
         }
         return cfg.found;
-    }
-
-    private static String encryptionNotice(ZooCfg cfg) {
-        TreeSet<String> security = new TreeSet<>();
-        for (String key : cfg.ignoredKeys) {
-            if (key.toLowerCase(Locale.ROOT).matches(".*(ssl|sasl|secure|auth|kerberos|jaas).*")) {
-                security.add(key);
-            }
-        }
-        return security.isEmpty()
-                ? ""
-                : ". No encryption or authentication is enabled by " + String.join(", ", security);
     }
 
     /** As in ZooKeeper, a clustered server reads its ID from the {@code myid} file in the data directory. */

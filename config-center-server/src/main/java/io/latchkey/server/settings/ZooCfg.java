@@ -39,9 +39,6 @@ final class ZooCfg {
             Map.entry("ssl.keyStore.location", Settings.CLIENT_TLS_CERTIFICATE.file()),
             Map.entry("ssl.keyStore.password", Settings.CLIENT_TLS_CERTIFICATE.password()),
             Map.entry("ssl.keyStore.passwordPath", Settings.CLIENT_TLS_CERTIFICATE.passwordFile()),
-            Map.entry("ssl.trustStore.location", Settings.CLIENT_TLS_AUTHORITY.file()),
-            Map.entry("ssl.trustStore.password", Settings.CLIENT_TLS_AUTHORITY.password()),
-            Map.entry("ssl.trustStore.passwordPath", Settings.CLIENT_TLS_AUTHORITY.passwordFile()),
             Map.entry("DigestAuthenticationProvider.superDigest", Settings.CLIENT_SUPER_DIGEST),
             Map.entry("snapCount", Settings.ENGINE_SNAPSHOT_TXNS),
             Map.entry("globalOutstandingLimit", Settings.ENGINE_PENDING_MAX),
@@ -101,8 +98,9 @@ final class ZooCfg {
     /**
      * @param file the file name, for messages
      * @param flags ZooKeeper's JVM flags
+     * @param overridden the settings that come from flags or the environment
      */
-    static ZooCfg parse(String file, String text, ZooKeeperFlags flags, ValidationErrors problems) {
+    static ZooCfg parse(String file, String text, ZooKeeperFlags flags, Set<Setting<?>> overridden, ValidationErrors problems) {
         ZooCfg cfg = new ZooCfg(file, problems);
         Properties properties = cfg.properties(text);
         cfg.read(properties);
@@ -115,6 +113,7 @@ final class ZooCfg {
         cfg.readMaxBuffer(properties, flags);
         cfg.clampToRanges();
         cfg.gatherServers();
+        new ZooCfgRestrictions(cfg, properties, overridden, problems).check(flags);
         return cfg;
     }
 

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * Reads the access control settings of a {@code zoo.cfg}. Whatever ZooKeeper would deny is denied here too. Where that
- * is not possible, a notice states who gains access.
+ * is not possible, {@link ZooCfgRestrictions} stops the server.
  *
  * @param cfg receives the results
  */
@@ -23,28 +23,21 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private static final String DIGEST_ENABLED = "DigestAuthenticationProvider.enabled";
     private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
     private static final String ENSEMBLE_NAMES = "ensembleAuthName";
-    private static final String PROVIDER = "authProvider.";
+    static final String PROVIDER = "authProvider.";
 
-    /** The provider classes whose schemes are built in. */
-    private static final String BUILT_IN =
-            "org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP|Ensemble)\\w*Provider";
+    private static final String TRUST_STORE = "ssl.trustStore.";
+    private static final String SERVER_TRUST_STORE = "ssl.server.trustStore.";
+    private static final Map<String, Setting<?>> TRUST_STORE_PARTS = Map.of(
+            "location", Settings.CLIENT_TLS_AUTHORITY.file(),
+            "password", Settings.CLIENT_TLS_AUTHORITY.password(),
+            "passwordPath", Settings.CLIENT_TLS_AUTHORITY.passwordFile());
 
-    /** Unsupported keys that restrict access when {@code true}, each with the clients that gain access here. */
-    private static final Map<String, String> UNSUPPORTED_RESTRICTIONS = Map.of(
-            "admin.forceHttps",
-            "the HTTP API and admin UI use plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE is set",
-            "admin.needClientAuth",
-            "any local user can access the HTTP API and admin UI until a user is created;"
-                    + " admin.enableServer=false disables them",
-            "ssl.clientHostnameVerification",
-            "client host names are not verified against their certificates");
-
-    /** The flags that make ZooKeeper reject revoked client and server certificates. */
-    private static final Set<String> REVOCATION = Set.of("ssl.crl", "ssl.ocsp", "ssl.quorum.crl", "ssl.quorum.ocsp");
+    /** The flags that make ZooKeeper reject revoked client certificates. */
+    private static final List<String> REVOCATION = List.of("ssl.crl", "ssl.ocsp");
 
     /** Returns whether only this class reads the key. */
     static boolean isAccessKey(String key) {
-        return UNSUPPORTED_RESTRICTIONS.containsKey(key)
+        return TRUST_STORE_PARTS.keySet().stream().anyMatch(part -> key.equals(TRUST_STORE + part) || key.equals(SERVER_TRUST_STORE + part))
                 || REVOCATION.contains(key)
                 || key.startsWith(PROVIDER)
                 || Set.of(
@@ -69,13 +62,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         }
         readAuthRequirement();
         readCertificates();
-        boolean http = !properties.containsKey("admin.enableServer") || isTrue("admin.enableServer");
-        UNSUPPORTED_RESTRICTIONS.forEach((key, restricted) -> {
-            if (isTrue(key) && (http || !key.startsWith("admin."))) {
-                cfg.notices.add(cfg.location(key) + " is not supported: " + restricted);
-            }
-        });
-        new TreeSet<>(REVOCATION).stream().filter(this::isTrue).forEach(this::readRevocation);
+        readTrustStore();
+        // ZooKeeper rejects a certificate whose revocation status is unknown.
+        REVOCATION.stream().filter(this::isTrue).forEach(key -> cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key));
         readSchemes();
         readFlags(flags);
     }
@@ -109,28 +98,14 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         }
     }
 
-    /**
-     * ZooKeeper checks revocation at the URLs in a certificate and rejects it if the status is unknown. That would let
-     * any connecting client direct the server's requests, so Latchkey reads CRLs from files.
-     */
-    private void readRevocation(String key) {
-        if (key.startsWith("ssl.quorum.")) {
-            cfg.notices.add(cfg.location(key)
-                    + ": only peer certificates revoked by the CRLs in LATCHKEY_PEERS_TLS_CRL=FILE (or"
-                    + " --peers-tls-crl) are rejected");
-        } else {
-            cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key);
-        }
-    }
-
-    /** A ZooKeeper file cannot name the CRLs. Without them, the server starts with revocation checks disabled. */
-    static void skipRevocationWithoutCrls(ZooCfg cfg) {
-        SourcedValue strict = cfg.found.remove(Settings.CLIENT_TLS_REVOKED_STRICT);
-        if (strict != null) {
-            cfg.notices.add(strict.location()
-                    + ": revoked client certificates are accepted, because the server does not download CRLs. Download"
-                    + " your CA's CRLs and set LATCHKEY_CLIENT_TLS_CRL=FILE (or --client-tls-crl)");
-        }
+    /** Since ZooKeeper 3.10, a dedicated store for the certificates of clients replaces the common one and its password. */
+    private void readTrustStore() {
+        String store = value(SERVER_TRUST_STORE + "location").isEmpty() ? TRUST_STORE : SERVER_TRUST_STORE;
+        TRUST_STORE_PARTS.forEach((part, setting) -> {
+            if (properties.containsKey(store + part)) {
+                cfg.put(setting, value(store + part), store + part);
+            }
+        });
     }
 
     private void readSchemes() {
@@ -144,13 +119,6 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         readDigestAlgorithm();
         if (!value(ENSEMBLE_NAMES).isEmpty()) {
             cfg.put(Settings.CLIENT_ENSEMBLE_NAMES, value(ENSEMBLE_NAMES), ENSEMBLE_NAMES);
-        }
-        for (String key : new TreeSet<>(properties.stringPropertyNames())) {
-            if (key.startsWith(PROVIDER) && !value(key).matches(BUILT_IN)) {
-                cfg.notices.add(
-                        cfg.location(key) + ": " + value(key)
-                                + " is not supported; clients that it would reject are accepted, and ACLs of its scheme match no client");
-            }
         }
     }
 

@@ -147,15 +147,9 @@ class ZooCfgAccessTest {
     @CsvSource(
             delimiter = '#',
             value = {
-                "admin.needClientAuth=true # any local user can access the HTTP API",
-                "admin.forceHttps=true # plaintext on loopback until LATCHKEY_HTTP_TLS_CERTIFICATE",
-                "ssl.clientHostnameVerification=true # host names are not verified",
                 "DigestAuthenticationProvider.digestAlg=MD5 # MD5 is not supported",
-                "authProvider.1=com.example.OurProvider # com.example.OurProvider is not supported",
                 "enforce.auth.enabled=true\\nenforce.auth.schemes=digest # an unknown digest",
                 "client.portUnification=true # TLS clients must connect to secureClientPort",
-                "ssl.quorum.clientAuth=need # No encryption or authentication is enabled by ssl.quorum.clientAuth",
-                "quorum.auth.enableSasl=true # No encryption or authentication is enabled by quorum.auth.enableSasl",
             })
     void unenforced_security_setting_causes_a_notice(String lines, String notice) throws Exception {
         assertThat(read(lines.replace("\\n", "\n")).notices())
@@ -166,8 +160,6 @@ class ZooCfgAccessTest {
 
     @ParameterizedTest
     @CsvSource({
-        "admin.needClientAuth=false",
-        "'admin.needClientAuth=true\nadmin.enableServer=false'",
         "DigestAuthenticationProvider.enabled=true",
         "DigestAuthenticationProvider.digestAlg=SHA1",
         "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
@@ -237,9 +229,9 @@ class ZooCfgAccessTest {
     void zookeeper_options_in_java_env_cause_a_notice_without_their_values() throws Exception {
         Files.writeString(
                 dir.resolve("java.env"),
-                "SERVER_JVMFLAGS='-Dzookeeper.sessionRequireClientSASLAuth=true -Dzookeeper.skipACL=hunter2'");
+                "SERVER_JVMFLAGS='-Dzookeeper.enforceQuota=true -Dzookeeper.skipACL=hunter2'");
         assertThat(read("skipACL=no").notices())
                 .containsExactly("ZooKeeper options in " + dir.resolve("java.env") + " are not read; move"
-                        + " these keys to zoo.cfg to apply them: sessionRequireClientSASLAuth");
+                        + " these keys to zoo.cfg to apply them: enforceQuota");
     }
 }

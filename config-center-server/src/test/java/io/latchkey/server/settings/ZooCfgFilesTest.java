@@ -162,11 +162,10 @@ class ZooCfgFilesTest {
                 dataDir=/tmp/x
                 autopurge.purgeInterval=1
                 electionAlg=3
-                sslQuorum=true
                 """);
         assertThat(SettingsLoader.load(cfg, Map.of(), Map.of()).notices())
                 .containsExactly("zoo.cfg: ignoring unsupported keys: autopurge.purgeInterval,"
-                        + " electionAlg, sslQuorum. No encryption or authentication is enabled by sslQuorum");
+                        + " electionAlg");
     }
 
     @ParameterizedTest

@@ -57,25 +57,11 @@ class ZooCfgTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssl.crl", "ssl.ocsp"})
-    void revocation_setting_enables_strict_crl_checks_or_causes_a_notice(String key) throws Exception {
-        ResolvedSettings without = read(key + "=true");
-        assertThat(without.notices())
-                .singleElement()
-                .asString()
-                .contains(key + " in zoo.cfg", "are accepted", "LATCHKEY_CLIENT_TLS_CRL");
-        assertThat(without.get(Settings.CLIENT_TLS_REVOKED_STRICT)).isFalse();
+    void revocation_setting_enables_strict_crl_checks(String key) throws Exception {
         ResolvedSettings with = read(key + "=true", Map.of("LATCHKEY_CLIENT_TLS_CRL", "clients.crl"));
         assertThat(with.notices()).isEmpty();
         assertThat(with.get(Settings.CLIENT_TLS_REVOKED_STRICT)).isTrue();
         assertThat(read(key + "=false").notices()).isEmpty();
-    }
-
-    @Test
-    void quorum_crl_setting_causes_a_notice_with_the_peer_variable() throws Exception {
-        assertThat(read("ssl.quorum.crl=true").notices())
-                .singleElement()
-                .asString()
-                .contains("ssl.quorum.crl in zoo.cfg", "LATCHKEY_PEERS_TLS_CRL");
     }
 
     @Test
