@@ -1,6 +1,7 @@
 package io.latchkey.cli.locks;
 
 import io.latchkey.cli.support.Background;
+import io.latchkey.cli.support.ProcessTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,10 +28,8 @@ import java.util.stream.Stream;
 final class CommandProcesses {
     private static final long POLL_MILLIS_MIN = 5;
     private static final long POLL_MILLIS_MAX = 200;
-    /** A killed process has stopped, but appears alive until its parent reaps it, which may never happen. */
+    /** Without {@code /proc}, a killed process appears alive until its parent reaps it, which may never happen. */
     private static final Duration REAP_TIME = Duration.ofSeconds(1);
-    /** The position in {@code /proc/PID/stat}, counted from the end of the program's name. */
-    private static final int SESSION_FIELD = 4;
 
     private final String runId;
     /** Parents before their children, so that a terminated script does not continue with its next line. */
@@ -103,36 +102,21 @@ final class CommandProcesses {
 
     private static List<ProcessHandle> withDescendants(Stream<ProcessHandle> roots) {
         Set<ProcessHandle> all = new LinkedHashSet<>();
-        roots.filter(ProcessHandle::isAlive).forEachOrdered(root -> {
+        roots.filter(ProcessTree::isRunning).forEachOrdered(root -> {
             if (all.add(root)) {
-                root.descendants().forEach(all::add);
+                root.descendants().filter(ProcessTree::isRunning).forEach(all::add);
             }
         });
         return List.copyOf(all);
     }
 
     private Stream<ProcessHandle> marked() {
-        String session = session(ProcessHandle.current());
+        String session = ProcessTree.session(ProcessHandle.current());
         String variable = marker(runId) + "=";
         return session.isEmpty()
                 ? Stream.empty()
                 : ProcessHandle.allProcesses()
-                        .filter(each -> session(each).equals(session)
-                                && read(each, "environ").contains(variable));
-    }
-
-    /** Returns the ID of the Unix session, or an empty string if it is unknown. */
-    static String session(ProcessHandle process) {
-        String stat = read(process, "stat");
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).split(" ", -1);
-        return fields.length > SESSION_FIELD ? fields[SESSION_FIELD] : "";
-    }
-
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return ""; // The process has exited or belongs to another user, or this system has no /proc.
-        }
+                        .filter(each -> ProcessTree.session(each).equals(session)
+                                && ProcessTree.procFile(each, "environ").contains(variable));
     }
 }

@@ -4,6 +4,7 @@ import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LossReason;
 import io.latchkey.zab.platform.Platform;
@@ -359,7 +360,7 @@ public final class LockedProcessRunner implements AutoCloseable {
                     throw new IllegalStateException("resource " + SCRIPT + " is missing from the jar");
                 }
                 String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-                String session = CommandProcesses.session(ProcessHandle.current());
+                String session = ProcessTree.session(ProcessHandle.current());
                 return List.of("sh", "-c", DETACH, "sh", "sh", "-c", text, "latchkey-watch", seconds, runId, session);
             }
         }

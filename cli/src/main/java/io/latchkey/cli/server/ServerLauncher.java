@@ -3,6 +3,7 @@ package io.latchkey.cli.server;
 import io.latchkey.cli.LatchkeyCommand;
 import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.ProcessContext;
 import io.latchkey.server.backup.ImportTarget;
@@ -118,7 +119,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
                 return true;
             }
             Optional<ProcessHandle> process = ProcessHandle.of(parent);
-            while (process.isPresent() && process.get().isAlive()) {
+            while (process.isPresent() && ProcessTree.isRunning(process.get())) {
                 TimeUnit.MILLISECONDS.sleep(PARENT_POLL_MILLIS);
             }
             return true;

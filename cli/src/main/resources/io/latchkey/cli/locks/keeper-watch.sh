@@ -11,16 +11,19 @@ while read -r line; do
   pids=$line
 done
 
-# Prints PID:PARENT:SESSION for each process. Reads /proc where it exists, because ps may not be installed.
+# Prints PID:PARENT:SESSION for each process, except zombies, which PID 1 may never reap. Reads /proc where it exists, because ps may not be installed.
 processes() {
   if [ ! -r /proc/self/stat ]; then
-    ps -A -o pid= -o ppid= | while read -r pid parent; do echo "$pid:$parent:"; done
+    ps -A -o pid= -o ppid= -o stat= | while read -r pid parent state; do
+      [ "${state#Z}" != "$state" ] || echo "$pid:$parent:"
+    done
     return
   fi
   for stat in /proc/[0-9]*/stat; do
     { read -r line <"$stat"; } 2>/dev/null || continue
     set -- ${line##*) }
-    echo "${line%% *}:$2:$4"
+    # A process whose main thread has exited has the same state, but other threads.
+    [ "$1:${18}" = Z:1 ] || echo "${line%% *}:$2:$4"
   done
 }
 
@@ -43,13 +46,22 @@ add() {
   done
 }
 
+# Without a list of processes, the signal decides.
+is_running() {
+  kill -0 "$1" || return
+  for each in ${list:-$1:}; do
+    case $each in "$1":*) return 0 ;; esac
+  done
+  return 1
+}
+
 # Updates $pids, and fails if none remains.
 scan() {
   list=$(processes)
   set -- $pids $(marked)
   pids=''
   for root; do
-    if kill -0 "$root"; then add "$root"; fi
+    if is_running "$root"; then add "$root"; fi
   done
   [ -n "$pids" ]
 }

@@ -3,6 +3,7 @@ package io.latchkey.cli.locks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.locks.LockedProcessRunner.Watchdog;
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.client.testing.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,6 +77,28 @@ class ProcessWatchdogTest {
                     () -> orphan.filter(ProcessHandle::isAlive).isEmpty());
         } finally {
             orphan.ifPresent(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Like a JVM that is PID 1, {@code sleep} never reaps its children. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @EnabledOnOs(OS.LINUX)
+    void watchdog_does_not_wait_for_a_zombie(boolean shell) throws Exception {
+        Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
+        String child = parent.inputReader().readLine();
+        Waiting.until("the shell is replaced", () -> ProcessTree.procFile(parent.toHandle(), "comm").equals("sleep\n"));
+        Process watchdog = new ProcessBuilder(shell ? Watchdog.shellCommand("3600", runId) : Watchdog.javaCommand("3600", runId)).start();
+        try {
+            try (var stdin = watchdog.outputWriter()) {
+                stdin.write(child + "\n");
+            }
+            assertThat(watchdog.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(ProcessHandle.of(Long.parseLong(child))).as("the zombie").isPresent();
+        } finally {
+            watchdog.descendants().forEach(ProcessHandle::destroyForcibly);
+            watchdog.destroyForcibly();
+            parent.destroyForcibly();
         }
     }
 
