@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@link LeaderElection} with the interface of Curator's {@code LeaderLatch}. The latch leads until it is closed or
- * loses its session, and rejoins the election after a loss. It shares its queue with Curator's latches on
+ * A {@link LeaderElection} with the interface of Curator's {@code LeaderLatch}. The latch leads until it is closed,
+ * loses its session or a listener throws, and rejoins the election after a loss. It shares its queue with Curator's latches on
  * the path {@code /elections/NAME}. Thread-safe.
  *
  * <pre>{@code
@@ -199,7 +199,7 @@ public final class LeaderLatch implements AutoCloseable {
             for (LeaderLatchListener listener : listeners) {
                 if (leadership.isValid()) {
                     notified.add(listener);
-                    invoke(listener::isLeader);
+                    listener.isLeader();
                 }
             }
         }

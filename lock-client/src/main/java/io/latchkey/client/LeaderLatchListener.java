@@ -2,7 +2,10 @@ package io.latchkey.client;
 
 /** Receives the leadership changes of a {@link LeaderLatch}. Calls never overlap. */
 public interface LeaderLatchListener {
-    /** Invoked when the latch acquires leadership. The thread is interrupted if leadership ends during the call. */
+    /**
+     * Invoked when the latch acquires leadership. The thread is interrupted if leadership ends during the call. If it
+     * throws, the latch resigns, and rejoins the election a second later.
+     */
     void isLeader();
 
     /**

@@ -7,8 +7,9 @@ package io.latchkey.client;
 public interface LeadershipListener {
     /**
      * Invoked when this candidate becomes the leader. The leader's work can run inside this method: its thread is
-     * interrupted when the term is lost or the leader steps down. Leadership continues after this method returns or
-     * throws; call {@link Leadership#resign} to end it.
+     * interrupted when the term is lost or the leader steps down. Leadership continues after this method returns; call
+     * {@link Leadership#resign} to end it. If it throws, the exception is logged, the leader resigns, and the candidate
+     * rejoins the queue a second after {@link #onLost} has returned.
      */
     void onElected(Leadership leadership);
 

@@ -8,7 +8,7 @@ public enum LossReason {
     ENTRY_REMOVED,
     /** The limit set by {@link AcquireOptions#withMaxHold} elapsed. */
     MAX_HOLD,
-    /** The leader resigned or its election was closed. Never reported for a lease. */
+    /** The leader resigned, its listener threw, or its election was closed. Never reported for a lease. */
     RESIGNED,
     /** The client was closed. */
     CLIENT_CLOSED

@@ -45,7 +45,7 @@ class ElectionTest extends ClientTestBase {
     /** Records the callbacks that it receives. */
     private static class RecordingListener implements LeadershipListener {
         private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-        private final BlockingQueue<Leadership> terms = new LinkedBlockingQueue<>();
+        final BlockingQueue<Leadership> terms = new LinkedBlockingQueue<>();
 
         @Override
         public void onElected(Leadership leadership) {
@@ -492,7 +492,7 @@ class ElectionTest extends ClientTestBase {
             term.close(); // on Apache ZooKeeper a candidate rechecks only when its predecessor leaves
             until("the failure is logged", () -> !log.messages().isEmpty());
         }
-        // although its listener throws, the candidate leads and later rejoins
+        // although its onLost throws, the candidate leads and later rejoins
         until("the candidate leads", () -> joined.state() == LeaderElection.State.LEADER);
         assertThat(joined.failure()).isEmpty();
         FencingToken before = get(joined.current()).orElseThrow().epoch();
@@ -590,12 +590,64 @@ class ElectionTest extends ClientTestBase {
                 .orElseThrow();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leader_whose_listener_throws_resigns_and_rejoins(boolean error) throws Exception {
+        CompletableFuture<Void> queued = new CompletableFuture<>();
+        CompletableFuture<LossReason> backgroundWorkStopped = new CompletableFuture<>();
+        RecordingListener failing = new RecordingListener() {
+            @Override
+            public void onElected(Leadership leadership) {
+                super.onElected(leadership);
+                if (!backgroundWorkStopped.isDone()) {
+                    leadership.onLost(backgroundWorkStopped::complete, Runnable::run);
+                    queued.join();
+                    if (error) {
+                        throw new NoClassDefFoundError("meant to fail");
+                    }
+                    throw new IllegalStateException("meant to fail");
+                }
+            }
+        };
+        bench.direct().election("captain").join(failing, task -> new Thread(task).start());
+        assertThat(failing.next()).isEqualTo("elected");
+        var successor = bench.direct().election("captain").campaign();
+        awaitSecondEntry(take(failing.terms));
+
+        queued.complete(null);
+
+        Leadership next = get(successor);
+        assertThat(backgroundWorkStopped).isCompletedWithValue(LossReason.RESIGNED);
+        assertThat(failing.next()).isEqualTo("lost RESIGNED");
+        next.close();
+        assertThat(failing.next()).isEqualTo("elected");
+    }
+
+    @Test
+    void latch_whose_listener_throws_starts_a_new_term() throws Exception {
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        try (LeaderLatch latch = bench.direct().leaderLatch("captain")) {
+            latch.addListener(new LeaderLatchListener() {
+                @Override
+                public void isLeader() {
+                    calls.add("leader");
+                    throw new IllegalStateException("meant to fail");
+                }
+
+                @Override
+                public void notLeader() {
+                    calls.add("not leader");
+                }
+            });
+            latch.start();
+            assertThat(List.of(take(calls), take(calls), take(calls))).containsExactly("leader", "not leader", "leader");
+        }
+    }
+
     /** A listener with a bug. */
     private static final class ThrowingListener implements LeadershipListener {
         @Override
-        public void onElected(Leadership leadership) {
-            throw new IllegalStateException("meant to fail");
-        }
+        public void onElected(Leadership leadership) {}
 
         @Override
         public void onLost(Leadership leadership, LossReason reason) {

@@ -6,7 +6,7 @@ import io.latchkey.client.Leadership;
  * The application event published when this instance becomes the leader of an election in {@code latchkey.elections}.
  * A listener can do the leader's work in its method: each listener runs on a dedicated thread, concurrently with the
  * others. The thread is interrupted when the term ends or the application shuts down. If a listener throws, the
- * exception is logged, and the term and the other listeners continue.
+ * exception is logged, the instance resigns, and it rejoins the election after a second.
  *
  * @param election the name of the election
  * @param leadership the term, with its fencing token

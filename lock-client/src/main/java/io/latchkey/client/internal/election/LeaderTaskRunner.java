@@ -35,7 +35,7 @@ final class LeaderTaskRunner {
         }
         try {
             work.run();
-        } catch (RuntimeException e) {
+        } catch (Exception e) { // Kotlin code throws InterruptedException itself.
             if (!hasInterrupted() || !isCausedByInterrupt(e)) {
                 throw e;
             }

@@ -153,7 +153,7 @@ final class LeadershipTerm implements Leadership {
         return releaseWhenStopped();
     }
 
-    /** Ends the term because its election is closed. */
+    /** Ends the term because its election is closed or its work has failed. */
     CompletableFuture<Boolean> stepDown() {
         stop(LossReason.RESIGNED, true, true);
         return releaseWhenStopped();

@@ -45,6 +45,8 @@ public final class QueueElection implements LeaderElection {
     private static final Logger LOG = LoggerFactory.getLogger(QueueElection.class);
     private static final long REJOIN_MILLIS_MIN = 100;
     private static final long REJOIN_MILLIS_MAX = 1_000;
+    /** The pause after a failed term, so that a candidate that always fails does not spin. */
+    private static final long FAILED_TERM_PAUSE_MILLIS = 1_000;
 
     private final SharedClientState core;
     private final TreeWatches trees;
@@ -207,6 +209,7 @@ public final class QueueElection implements LeaderElection {
      */
     private @Nullable LeadershipTerm startTerm(LockLease lease, @Nullable Membership membership) {
         LeaderTaskRunner work = new LeaderTaskRunner();
+        AtomicBoolean workFailed = new AtomicBoolean();
         LeadershipTerm elected =
                 new LeadershipTerm(core, lock.path(), lease, stopTimeout, work, callbacks, (ended, reason) -> {
                     if (membership == null) {
@@ -215,7 +218,7 @@ public final class QueueElection implements LeaderElection {
                     }
                     state.compareAndSet(State.LEADER, State.CANDIDATE);
                     return invoke(
-                            membership, "onLost", () -> membership.listener().onLost(ended, reason));
+                            membership, "onLost", () -> membership.listener().onLost(ended, reason), () -> {});
                 });
         guard.lock();
         try {
@@ -223,7 +226,10 @@ public final class QueueElection implements LeaderElection {
                     && terms.add(elected, () -> {
                         if (membership != null) {
                             Runnable onElected = () -> membership.listener().onElected(elected);
-                            var unused = invoke(membership, "onElected", () -> work.run(onElected));
+                            var unused = invoke(membership, "onElected", () -> work.run(onElected), () -> {
+                                workFailed.set(true);
+                                var unusedRelease = elected.stepDown();
+                            });
                         }
                     });
             if (!started) {
@@ -240,7 +246,13 @@ public final class QueueElection implements LeaderElection {
         }
         elected.watchLease();
         if (membership != null) {
-            var unused = elected.finished().thenRun(() -> run(membership));
+            var unused = elected.finished().thenRun(() -> {
+                if (workFailed.get()) {
+                    runAfter(FAILED_TERM_PAUSE_MILLIS, membership);
+                } else {
+                    run(membership);
+                }
+            });
         }
         return elected;
     }
@@ -258,12 +270,13 @@ public final class QueueElection implements LeaderElection {
     private record Membership(LeadershipListener listener, SerialExecutor executor) {}
 
     /** Queues a listener call. The result completes when the call returns or throws. */
-    private CompletableFuture<Void> invoke(Membership membership, String method, Runnable call) {
+    private CompletableFuture<Void> invoke(Membership membership, String method, Runnable call, Runnable onFailure) {
         return callbacks.submit(membership.executor(), () -> {
             try {
                 call.run();
-            } catch (RuntimeException e) {
-                LOG.error("{} of a listener of election '{}' failed", method, name(), e);
+            } catch (Throwable e) { // An Error, or a checked exception from Kotlin, also ends the leader's work.
+                LOG.error("{} of a listener of election '{}' failed, which ends its term", method, name(), e);
+                onFailure.run();
             }
         });
     }
@@ -279,11 +292,14 @@ public final class QueueElection implements LeaderElection {
                 failed(failure);
                 if (core.session().state() != ConnectionState.CLOSED) {
                     joinFailureLogger.report(String.valueOf(failure.getMessage()));
-                    long pauseMillis = core.random().nextLong(REJOIN_MILLIS_MIN, REJOIN_MILLIS_MAX);
-                    core.onLoop(() -> core.session().retryAfter(pauseMillis, () -> run(membership)));
+                    runAfter(core.random().nextLong(REJOIN_MILLIS_MIN, REJOIN_MILLIS_MAX), membership);
                 }
             }
         });
+    }
+
+    private void runAfter(long pauseMillis, Membership membership) {
+        core.onLoop(() -> core.session().retryAfter(pauseMillis, () -> run(membership)));
     }
 
     private void onQueued() {

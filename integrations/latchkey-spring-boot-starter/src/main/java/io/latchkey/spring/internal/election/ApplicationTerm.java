@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,7 @@ final class ApplicationTerm implements Leadership {
     private final Leadership term;
     private final RunningJobs jobs;
     private final Map<Thread, Listener> listeners = new ConcurrentHashMap<>();
+    private final CountDownLatch failed = new CountDownLatch(1);
 
     ApplicationTerm(Leadership term, RunningJobs jobs) {
         this.term = term;
@@ -67,8 +69,9 @@ final class ApplicationTerm implements Leadership {
         }
         try {
             return isValid() ? invocation.proceed() : null;
-        } catch (Exception e) {
+        } catch (Throwable e) {
             if (isValid() || !isCausedByInterrupt(e)) {
+                failed.countDown();
                 throw e;
             }
             LOG.debug("A listener was interrupted because term {} ended", epoch(), RedactedException.of(e));
@@ -78,6 +81,11 @@ final class ApplicationTerm implements Leadership {
             listeners.remove(Thread.currentThread());
             listener.stopped.complete(null);
         }
+    }
+
+    /** Blocks until a listener throws. */
+    void awaitFailure() throws InterruptedException {
+        failed.await();
     }
 
     private static boolean isCausedByInterrupt(Throwable failure) {

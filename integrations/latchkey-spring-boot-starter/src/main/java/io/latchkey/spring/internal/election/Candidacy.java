@@ -62,6 +62,7 @@ final class Candidacy implements LeadershipListener {
         thread.start();
     }
 
+    /** Stands in for the listeners until the term ends, so that the election resigns if one of them throws. */
     @Override
     public void onElected(Leadership leadership) {
         ApplicationTerm started = new ApplicationTerm(leadership, jobs);
@@ -71,6 +72,13 @@ final class Candidacy implements LeadershipListener {
         for (Runnable delivery : EventDeliveries.of(context, new Elected(election.name(), started))) {
             startThread(() -> runListener(started, delivery));
         }
+        try {
+            started.awaitFailure();
+        } catch (InterruptedException termEnded) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        throw new IllegalStateException("an Elected listener threw an exception, which is logged separately");
     }
 
     private void runListener(ApplicationTerm current, Runnable delivery) {
@@ -81,7 +89,7 @@ final class Candidacy implements LeadershipListener {
             });
         } catch (Throwable e) {
             LOG.error(
-                    "An Elected listener of election '{}' failed; the term and the other listeners continue",
+                    "An Elected listener of election '{}' failed",
                     election.name(),
                     redaction.apply(e));
         }

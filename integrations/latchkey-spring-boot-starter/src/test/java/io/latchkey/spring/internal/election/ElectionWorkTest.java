@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaderElection;
 import io.latchkey.client.LeaderInfo;
 import io.latchkey.client.Leadership;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +106,7 @@ class ElectionWorkTest {
             return deposed;
         }
 
-        @EventListener({Elected.class, Deposed.class})
+        @EventListener(Deposed.class)
         @Order(0)
         void failing() {
             throw new IllegalStateException(FAILURE);
@@ -155,6 +158,46 @@ class ElectionWorkTest {
             last.mayFinish.complete(null);
             LockFixture.get(successor);
             assertThat(listeners.deposed()).isDone();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAsync
+    static class FailingOnce {
+        private final AtomicInteger terms = new AtomicInteger();
+        private final CompletableFuture<Void> thirdTerm = new CompletableFuture<>();
+        private final Map<FencingToken, Integer> numbers = new ConcurrentHashMap<>();
+
+        CompletableFuture<Void> thirdTerm() {
+            return thirdTerm;
+        }
+
+        private void failIn(int failingTerm, Elected term) {
+            int number = numbers.computeIfAbsent(term.leadership().epoch(), _ -> terms.incrementAndGet());
+            if (number == failingTerm) {
+                throw new IllegalStateException(Listeners.FAILURE);
+            } else if (number == 3) {
+                thirdTerm.complete(null);
+            }
+        }
+
+        @EventListener
+        void synchronous(Elected term) {
+            failIn(1, term);
+        }
+
+        @Async
+        @EventListener
+        void asynchronous(Elected term) {
+            failIn(2, term);
+        }
+    }
+
+    @Test
+    void a_listener_that_throws_ends_the_term_and_the_instance_rejoins() throws Exception {
+        try (var context = locks.context(CANDIDATE, FailingOnce.class)) {
+            LockFixture.get(context.getBean(FailingOnce.class).thirdTerm());
+            assertThat(LockFixture.get(locks.other.election("scheduler").current())).isPresent();
         }
     }
 
