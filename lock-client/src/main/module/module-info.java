@@ -2,6 +2,7 @@
 open module io.latchkey.client {
     requires io.latchkey.certificates;
     requires transitive io.latchkey.protocol;
+    requires java.management;
     requires org.slf4j;
     requires static io.vertx.core;
     requires static java.sql;

@@ -40,6 +40,7 @@ public final class LockClient implements AutoCloseable {
     final TreeWatches trees;
     private final CounterFactory counts;
     private final ActiveTerms terms = new ActiveTerms();
+    private final Runnable cancelExitHook;
 
     private LockClient(SharedClientState core) {
         this.core = core;
@@ -48,6 +49,7 @@ public final class LockClient implements AutoCloseable {
         this.watches = new NodeWatches(core);
         this.trees = new TreeWatches(core);
         this.counts = new CounterFactory(core, watches);
+        this.cancelExitHook = core.shutdownNotifier().endSessionWithProcess();
     }
 
     /**
@@ -254,6 +256,7 @@ public final class LockClient implements AutoCloseable {
     @Override
     public void close() {
         terms.stopAll(!core.loop().isCurrent());
+        cancelExitHook.run();
         core.close();
     }
 }

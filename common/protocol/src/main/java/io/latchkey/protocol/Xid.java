@@ -14,6 +14,8 @@ public final class Xid {
     public static final int CLOSE_AFTER_LOSS = -18;
     /** Marks the close of a session that its client has given up while it held no lock. */
     public static final int CLOSE_WITHOUT_LOSS = -19;
+    /** Marks the ping of a process that is about to exit. The end of its connection then ends its session. */
+    public static final int EXITING = -20;
 
     private Xid() {}
 }

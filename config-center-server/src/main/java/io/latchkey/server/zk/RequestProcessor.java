@@ -71,6 +71,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private boolean firstRequest = true;
     private int timeoutMs;
     private boolean pushed;
+    private boolean exiting;
     /** Null until the first paced push. */
     private @Nullable PushStream pushes;
 
@@ -188,6 +189,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
             connection.resumeLater();
             return;
         }
+        exiting |= extended && xid == Xid.EXITING && type == OpCode.PING.type();
         stats.received(xid, type);
         loop.traffic.received(Integer.BYTES + bytes);
         connection.trace(type == OpCode.PING.type() ? TraceMask.PINGS : TraceMask.REQUESTS, xid, type);
@@ -457,6 +459,18 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     @Override
     public void fail(Throwable cause) {
         connection.fail(cause);
+    }
+
+    /**
+     * Called when the client's side has ended the connection. If it had announced its exit, its process is gone. An
+     * expiry starts the lock-delays, because the process may have been in the middle of its work.
+     */
+    void onDisconnect() {
+        if (exiting) {
+            loop.view()
+                    .submit(new Submission(sessionId, attachment, Caller.SERVER, null, new Request.ExpireSession(sessionId)))
+                    .onFailure(e -> loop.warn("exit", "The session of an exited client stays until its timeout: " + e));
+        }
     }
 
     /** Stops all pushes before the connection closes. */

@@ -401,6 +401,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         if (phase != ConnectionPhase.CLOSING) {
+            processor.onDisconnect();
             leave("the client disconnected");
         }
         memory.releaseRequests();
@@ -422,6 +423,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             loop.warn("tls-record", "TLS failed on the connection of " + addressAndPort() + ": " + reason);
         } else if (!(cause instanceof IOException)) {
             log.error("unexpected error; closing the connection of {}", addressAndPort(), cause);
+        } else if (isOpen()) {
+            processor.onDisconnect(); // A process that exits with unread input resets its connection.
         }
         close(cause.toString());
     }

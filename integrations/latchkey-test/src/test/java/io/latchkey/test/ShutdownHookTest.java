@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -23,13 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 @LatchkeyTest
 @Tag("e2e")
 class ShutdownHookTest {
+    private static final Duration SESSION = Duration.ofSeconds(40);
+
     /** Holds a lock in a shutdown hook, as applications do, and exits when the test creates the file. */
     static final class Program {
         private Program() {}
 
         public static void main(String[] args) throws Exception {
             ClientOptions options =
-                    ClientOptions.builder(args[0]).owner("program").build();
+                    ClientOptions.builder(args[0]).owner("program").sessionTimeout(SESSION).build();
             LockClient locks = LockClient.connect(options);
             locks.lock("work").acquire();
             Path end = Path.of(args[1]);
@@ -52,7 +55,7 @@ class ShutdownHookTest {
     }
 
     @Test
-    void sigterm_deregisters_the_instance_but_keeps_its_locks_until_exit(
+    void sigterm_deregisters_the_instance_but_keeps_its_locks_exactly_until_exit(
             LatchkeyServer server, ConfigClient admin, LockClient other, @TempDir Path dir) throws Exception {
         Waiting.get(admin.publish("orders/pool.max", "20"));
         Path exitFile = dir.resolve("end");
@@ -80,6 +83,9 @@ class ShutdownHookTest {
             Files.createFile(exitFile);
             assertThat(program.waitFor(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
+            assertThat(other.lock("work").tryAcquire(SESSION.dividedBy(2)))
+                    .as("the lock is released before the session timeout")
+                    .isPresent();
         } finally {
             program.destroyForcibly();
         }

@@ -57,6 +57,16 @@ public interface Network {
         return ExitWatch.NONE;
     }
 
+    /**
+     * Runs an action at process exit, after the application's shutdown hooks. Other threads are still running then.
+     * Thread-safe.
+     *
+     * @return cancels the action
+     */
+    default Runnable beforeHalt(Runnable action) {
+        return () -> {};
+    }
+
     /** Returns a source of unpredictable random numbers. Thread-safe. */
     Random random();
 

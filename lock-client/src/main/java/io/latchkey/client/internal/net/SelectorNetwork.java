@@ -108,6 +108,11 @@ public final class SelectorNetwork implements Network {
     }
 
     @Override
+    public Runnable beforeHalt(Runnable action) {
+        return LastShutdownHook.register(action);
+    }
+
+    @Override
     public Random random() {
         return random;
     }

@@ -114,6 +114,11 @@ public final class TlsNetwork implements Network {
     }
 
     @Override
+    public Runnable beforeHalt(Runnable action) {
+        return plain.beforeHalt(action);
+    }
+
+    @Override
     public Random random() {
         return plain.random();
     }

@@ -146,6 +146,11 @@ public final class VertxNetwork implements Network {
     }
 
     @Override
+    public Runnable beforeHalt(Runnable action) {
+        return LastShutdownHook.register(action);
+    }
+
+    @Override
     public Random random() {
         return random;
     }

@@ -160,6 +160,14 @@ final class ServerConnection {
         flushLater();
     }
 
+    /** An earlier server treats this as an ordinary ping. */
+    void sendExiting() {
+        if (!closing) {
+            out.endFrame(header(Xid.EXITING, OpCode.PING));
+            flushLater();
+        }
+    }
+
     void sendClose() {
         sendClose(nextXid);
     }

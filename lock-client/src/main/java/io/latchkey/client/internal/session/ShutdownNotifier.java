@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notifies the servers when the process exits without closing the client, for example on a signal. The session stays
- * open, because other threads may still be working under its locks. Confined to the event loop.
+ * open until the process is gone, because other threads may still be working under its locks. Confined to the event loop.
  */
 public final class ShutdownNotifier {
     /** Long enough for a response from anywhere on a busy machine, and short enough not to be noticed at exit. */
@@ -54,6 +54,21 @@ public final class ShutdownNotifier {
             watch.cancel();
             watch = null;
         }
+    }
+
+    /**
+     * Makes the session end with the process, instead of a session timeout later. Only the operating system can tell when
+     * the last thread has stopped: it closes the connection. A proxy can close it too, so the server accepts that as
+     * evidence only once the application's shutdown hooks have returned. Thread-safe.
+     *
+     * @return cancels this
+     */
+    public Runnable endSessionWithProcess() {
+        return core.loop().network().beforeHalt(() -> {
+            CompletableFuture<Void> announced = new CompletableFuture<>();
+            core.onLoop(() -> core.session().announceExit(() -> announced.complete(null)));
+            await(announced, MILLIS_MAX);
+        });
     }
 
     /** Describes the crash that is terminating the process, or returns null if there is none. */

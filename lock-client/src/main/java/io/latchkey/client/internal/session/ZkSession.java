@@ -256,6 +256,18 @@ public final class ZkSession {
         return open != null && open.isExtended();
     }
 
+    /** Asks the server to end the session when the connection ends, and then runs the callback. */
+    void announceExit(Runnable announced) {
+        ServerConnection open = link.connection();
+        // A stop time covers work in other processes, which outlives this one.
+        if (config.stopMillis() > 0 || state != ConnectionState.CONNECTED || open == null || !open.isExtended()) {
+            announced.run();
+            return;
+        }
+        open.sendExiting();
+        submit(ZkRequest.sync("/"), serverSession, outcome -> announced.run());
+    }
+
     /** Returns the listeners for pushed keys. */
     public PushTable pushes() {
         return pushes;
