@@ -132,10 +132,10 @@ class NamespaceRemovalTest {
         assertThat(server.delete(API + "old?withSettings=1").body()).contains("true or false");
     }
 
-    /** Keys inherit the namespace's ACL, which applies on the client port. */
+    /** Keys inherit the namespace's ACL. */
     @Test
     void restored_namespace_keeps_its_acl() {
-        List<Acl> acl = List.of(new Acl(Acl.ALL, new Id("digest", "ann:x")));
+        List<Acl> acl = List.of(new Acl(Acl.ALL, new Id("ip", "127.0.0.1")));
         server.namespace("closed");
         server.submit(new Request.SetAcl("/config/closed", acl, Request.ANY_VERSION));
         ok(server.delete(API + "closed" + WITH_SETTINGS));
