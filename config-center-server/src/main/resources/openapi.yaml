@@ -16,6 +16,9 @@ info:
     that, every request must authenticate with an access token (`Authorization: Bearer`), a user name and password
     (`Basic`), or the sign-in cookie. 401 means that authentication failed, and 403 that permission was denied.
 
+    The ACLs of znodes also apply, and a request matches only their `world` and `ip` entries. An administrator can
+    exempt any request with the header `Latchkey-Override-Acl: true`, which the audit log records.
+
     A request body must not exceed 1,000,000 bytes, or 4,000,000 if it has the values of several keys. JSON must not
     exceed 1,000 levels, 1,400,000 characters per string, or 1,024 values per MiB of the server's heap. A request that
     expands to more memory than the server can provide fails with an error that names the limit.
