@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigCipher;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.ViewOptions;
 import io.latchkey.testing.e2e.TolerantClients;
 import io.latchkey.testing.e2e.Waiting;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ import org.openqa.selenium.Keys;
 /** What the UI shows before a change is what the instances receive. */
 @Tag("e2e")
 class ConfirmationsIT extends BrowserTestBase {
+    private static final ViewOptions PASSTHROUGH = ViewOptions.defaults().withCipher(ConfigCipher.PASSTHROUGH);
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 4;
     private static final String MASK = "••••••";
@@ -78,7 +81,7 @@ class ConfirmationsIT extends BrowserTestBase {
         namespace = name;
         publish(name, keysAndValues);
         for (ConfigClient client : clients) {
-            views.add(client.view(name).ready(LONG));
+            views.add(client.view(name, PASSTHROUGH).ready(LONG));
         }
     }
 
