@@ -1,5 +1,7 @@
 package io.latchkey.protocol;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * The queue entry with which a restored cluster stands in for a holder that it may not know. It precedes the clients'
  * entries until every lease from before the restore has expired.
@@ -16,6 +18,11 @@ public final class PauseEntry {
     private static final long RESTORED_EPOCH_MIN = 1 << 24;
 
     private PauseEntry() {}
+
+    /** Returns the entry's data, which tools show as the owner of the lock. */
+    public static byte[] data() {
+        return ("no client (" + REASON + ")").getBytes(StandardCharsets.UTF_8);
+    }
 
     public static boolean hasName(String name) {
         return name.startsWith(PREFIX);

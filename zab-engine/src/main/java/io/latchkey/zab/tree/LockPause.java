@@ -5,7 +5,6 @@ import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,6 @@ public final class LockPause {
     private static final long STARTED = REQUESTED + 1;
 
     private static final String LATCH = "latch-";
-
-    private static final byte[] OWNER = ("no client (" + PauseEntry.REASON + ")").getBytes(StandardCharsets.UTF_8);
 
     private LockPause() {}
 
@@ -92,7 +89,7 @@ public final class LockPause {
                 ? parent.childNames().stream().anyMatch(name -> name.startsWith(prefix))
                 : !tree.attempt(queue, prefix).isEmpty();
         String path = ZPath.child(queue, prefix + OpPreparer.sequence(parent.createCount()));
-        return exists ? null : new Txn.Create(path, OWNER, Acl.OPEN, NodeKind.EPHEMERAL, pause.id());
+        return exists ? null : new Txn.Create(path, PauseEntry.data(), Acl.OPEN, NodeKind.EPHEMERAL, pause.id());
     }
 
     /** Returns the end of a name that the creator's recipe takes for an exclusive entry, or null if it has no queue. */
