@@ -73,7 +73,7 @@ final class AnonymousRoleMigration {
                     if (choice.isEmpty()) {
                         log.warn("clients without credentials are denied, because the role anonymous has no rules. To"
                                 + " allow them, run 'latchkey roles set anonymous RULE...'; to confirm the denial, run"
-                                + " 'latchkey roles remove anonymous'");
+                                + " 'latchkey access close'");
                         return Future.succeededFuture(tree);
                     }
                     return new AccessWriter(view).perform(RequestAttribution.SERVER, change -> {

@@ -7,6 +7,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
@@ -15,12 +16,13 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "access",
-        description = "Check permissions and show anonymous access.",
-        subcommands = {AccessCommand.Explain.class, AccessCommand.Status.class},
+        description = "Check permissions, and show or end anonymous access.",
+        subcommands = {AccessCommand.Explain.class, AccessCommand.Status.class, AccessCommand.Close.class},
         footer = {
             "  latchkey access explain ann write orders/pool.max",
             "  latchkey access explain ben lock orders/17",
@@ -82,10 +84,10 @@ public final class AccessCommand extends CommandGroup {
                 "Exit codes: 0 the port requires authentication, 8 anonymous access is allowed, 1 failure, 2 usage error,"
                         + " 5 no server reachable."
             })
-    static final class Status extends AdminCommand {
+    static final class Status extends ClientPortCommand {
         @Override
         protected CommandResult execute() throws InterruptedException {
-            boolean users = queryNode("/access/me").path("signInRequired").asBoolean();
+            boolean users = hasUsers();
             List<String> rules = AnonymousClients.rules(queryNode(ROLES));
             AnonymousClients clients = clients();
             boolean open = !clients.areRejectedByAllServers() && (!users || !rules.isEmpty());
@@ -93,7 +95,7 @@ public final class AccessCommand extends CommandGroup {
             json.set("rules", Json.tree(rules));
             List<String> lines = new ArrayList<>(clients.lines());
             if (!users) {
-                lines.addFirst("no users exist; create the first with: latchkey users add NAME --role admin");
+                lines.addFirst(NO_USERS);
             }
             lines.addFirst(
                     open
@@ -109,13 +111,63 @@ public final class AccessCommand extends CommandGroup {
                 return result;
             }
             result = result.withNote(clients.missing());
-            return open && users
-                    ? result.withNote("to require authentication, run: latchkey roles remove " + Role.ANONYMOUS)
-                    : result;
+            return open && users ? result.withNote("to require authentication, run: latchkey access close") : result;
+        }
+    }
+
+    @Command(
+            name = "close",
+            description = {
+                "Remove the rules of the role anonymous.",
+                "Lists the connected unauthenticated clients and prompts for confirmation, because their requests"
+                        + " are denied from then on."
+            },
+            footer = {
+                "  latchkey access close --api https://a:8080,https://b:8080,https://c:8080    query all servers",
+                "  latchkey access close --yes            for scripts"
+            })
+    static final class Close extends ClientPortCommand {
+        @Mixin
+        private final ConfirmationOption confirmation = new ConfirmationOption();
+
+        @Override
+        protected CommandResult execute() throws InterruptedException {
+            if (!hasUsers()) {
+                throw new CliException(NO_USERS);
+            }
+            List<String> rules = AnonymousClients.rules(queryNode(ROLES));
+            AnonymousClients clients = clients();
+            boolean open = !rules.isEmpty();
+            if (open && !asJson()) { // Before the prompt.
+                clients.lines().forEach(out()::println);
+                out().flush();
+                clients.missing().ifPresent(this::printNote);
+            }
+            ObjectNode json = clients.addTo(ApiClient.object().put("users", true));
+            if (confirmation.dryRun()) {
+                json.put("open", open).put("changed", false).set("rules", Json.tree(rules));
+                return new CommandResult(json, "dry run; nothing was changed");
+            } else if (open) {
+                confirmation.require(this, "deny these clients? They keep their locks until their sessions end.");
+            }
+            send("DELETE", ROLES + "/" + Role.ANONYMOUS, null);
+            json.put("open", false).put("changed", open).putArray("rules");
+            return new CommandResult(
+                    json,
+                    "the client port requires authentication"
+                            + (open ? "; the role anonymous had the rules: " + String.join(", ", rules) : ""));
+        }
+    }
+
+    private abstract static class ClientPortCommand extends AdminCommand {
+        static final String NO_USERS = "no users exist; create the first with: latchkey users add NAME --role admin";
+
+        final boolean hasUsers() throws InterruptedException {
+            return queryNode("/access/me").path("signInRequired").asBoolean();
         }
 
         /** Queries each listed server. One that does not respond is reported and counted as not queried. */
-        private AnonymousClients clients() throws InterruptedException {
+        final AnonymousClients clients() throws InterruptedException {
             AnonymousClients clients = new AnonymousClients();
             CliException error = null;
             boolean any = false;

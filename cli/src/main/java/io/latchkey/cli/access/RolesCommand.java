@@ -83,10 +83,7 @@ public final class RolesCommand extends CommandGroup {
     @Command(
             name = "remove",
             description = "Delete a role that is not assigned to any user or token.",
-            footer = {
-                "  latchkey roles remove orders-team",
-                "  latchkey roles remove anonymous        deny everything to clients without credentials"
-            })
+            footer = "  latchkey roles remove orders-team")
     static final class RemoveRole extends AdminCommand {
         @Parameters(paramLabel = "NAME", description = "Role name.")
         private String name = "";

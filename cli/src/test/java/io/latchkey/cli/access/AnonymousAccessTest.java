@@ -168,7 +168,13 @@ class AnonymousAccessTest {
                 .containsPattern("2 +127.0.0.1:\\d+ +0x[0-9a-f]+ +/mine")
                 .doesNotContain(Long.toHexString(authenticated.getSessionId()));
 
-        assertThat(runAsAnn("", "roles", "remove", "anonymous").exitCode()).isZero();
+        assertThat(runAsAnn("no\n", "access", "close").out()).contains("/mine");
+        assertThat(runAsAnn("", "access", "close", "--dry-run").exitCode()).isZero();
+        expectServed(anonymousClients.getFirst());
+        assertThat(runAsAnn("yes\n", "access", "close").exitCode()).isZero();
+        assertThat(runAsAnn("", "access", "close").exitCode())
+                .as("closed already")
+                .isZero();
         for (ZooKeeper anonymous : anonymousClients) {
             expectDenied(anonymous);
         }
