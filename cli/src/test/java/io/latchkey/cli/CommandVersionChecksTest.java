@@ -56,6 +56,8 @@ class CommandVersionChecksTest {
             users sign-out: none, since it names the user
             roles set: none, since it shows no rules before
             roles remove: none, since it names the role
+            access close: none, since it removes all rules
+            init: none, since it overwrites no file
             tokens create: none, since it makes a new one
             tokens end-overlap: none, since it applies to all previous secrets
             tokens revoke: none, since it applies to all secrets of the token
