@@ -66,6 +66,7 @@ final class EnvironmentOperations {
             }
             run.accounts.putAll(run.backup.accounts());
             afterStart(run);
+            LockOperations.checkPausedAfterRestore(run);
         }
     }
 }
