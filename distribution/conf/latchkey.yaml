@@ -30,6 +30,8 @@ client:
   #tickTimeMs: 2000
   #minSessionTimeoutMs: 4000
   #maxSessionTimeoutMs: 40000
+  # Paths under which kazoo may share locks with other clients. This is safe only with its extra_lock_patterns.
+  #mixedLockPaths: [/locks/orders]
   # Time that a disconnected instance has to return before a rollout counts it as crashed, in milliseconds.
   #rolloutGraceMs: 10000
   # Enabled ZooKeeper four-letter commands; "*" enables all.

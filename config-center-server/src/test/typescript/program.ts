@@ -155,6 +155,8 @@ async function releases() {
   expect((await done(client.GET("/api/v1/search", { params: { query: { q: "POOL" } } }))).found.length === 1, "it is found");
   const delivery = await done(client.GET("/api/v1/namespaces/{namespace}/delivery", { params: of }));
   expect(delivery.clients.length === 0, "nobody follows it");
+  const inEffect = await done(client.POST("/api/v1/namespaces/{namespace}/delivery", { params: of, body: {} }));
+  expect(inEffect.verdict === delivery.verdict, "both requests get one verdict");
   const followers = await done(client.GET("/api/v1/namespaces/{namespace}/clients", { params: of }));
   expect(followers.applied === 0, "nobody follows anything");
   await done(client.POST("/api/v1/namespaces/{namespace}/subscriptions", { params: of, body: { id: "typescript", sequence: 1, instance: "a" } }));

@@ -46,6 +46,8 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
                     .put("entry", "x")
                     .put("token", "1")
                     .put("reason", "to see"),
+            "POST /namespaces/{namespace}/delivery",
+            JsonObject.of("keys", JsonArray.of("pool.max")),
             "POST /locks/clear",
             JsonObject.of("prefix", "orders/17", "reason", "to see"),
             "POST /memory/free",

@@ -31,6 +31,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/namespaces/{namespace}/gray/{number}        all have again what is published, whatever that is
             POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
             POST   /api/v1/namespaces/{namespace}/property-changes     changes nothing
+            POST   /api/v1/namespaces/{namespace}/delivery             changes nothing
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
             POST   /api/v1/namespaces/{namespace}/values               changes nothing
             POST   /api/v1/namespaces/{namespace}/split                changes nothing

@@ -106,15 +106,15 @@ class ForcedReleaseTest {
 
     @Test
     void a_waiting_reader_behind_another_reader_can_be_removed() {
-        lock("readers", 1);
-        for (int i = 0; i < 2; i++) {
+        lock("readers", 0);
+        for (String entry : List.of("__WRIT__", "__READ__", "__READ__")) {
             server.submit(
-                    new Request.Create("/locks/readers/__READ__", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+                    new Request.Create("/locks/readers/" + entry, null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         }
         JsonObject last =
                 releaseRequest("readers", "__READ__0000000002", "stuck").put("waiterOnly", true);
         assertThat(forceRelease(last).statusCode()).isEqualTo(200);
-        assertThat(queue("readers")).containsExactly("lock-0000000000", "__READ__0000000001");
+        assertThat(queue("readers")).containsExactly("__WRIT__0000000000", "__READ__0000000001");
     }
 
     @Test
