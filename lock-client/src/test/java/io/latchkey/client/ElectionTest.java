@@ -640,7 +640,8 @@ class ElectionTest extends ClientTestBase {
                 }
             });
             latch.start();
-            assertThat(List.of(take(calls), take(calls), take(calls))).containsExactly("leader", "not leader", "leader");
+            assertThat(List.of(take(calls), take(calls), take(calls)))
+                    .containsExactly("leader", "not leader", "leader");
         }
     }
 

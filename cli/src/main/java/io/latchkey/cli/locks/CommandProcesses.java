@@ -2,10 +2,6 @@ package io.latchkey.cli.locks;
 
 import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.ProcessTree;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

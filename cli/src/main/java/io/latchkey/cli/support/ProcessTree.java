@@ -46,7 +46,8 @@ public final class ProcessTree {
      */
     public static boolean isRunning(ProcessHandle process) {
         String[] stat = stat(process);
-        boolean zombie = stat.length > THREADS_FIELD && stat[STATE_FIELD].equals("Z") && stat[THREADS_FIELD].equals("1");
+        boolean zombie =
+                stat.length > THREADS_FIELD && stat[STATE_FIELD].equals("Z") && stat[THREADS_FIELD].equals("1");
         return !zombie && process.isAlive();
     }
 

@@ -87,8 +87,12 @@ class ProcessWatchdogTest {
     void watchdog_does_not_wait_for_a_zombie(boolean shell) throws Exception {
         Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
         String child = parent.inputReader().readLine();
-        Waiting.until("the shell is replaced", () -> ProcessTree.procFile(parent.toHandle(), "comm").equals("sleep\n"));
-        Process watchdog = new ProcessBuilder(shell ? Watchdog.shellCommand("3600", runId) : Watchdog.javaCommand("3600", runId)).start();
+        Waiting.until(
+                "the shell is replaced",
+                () -> ProcessTree.procFile(parent.toHandle(), "comm").equals("sleep\n"));
+        Process watchdog = new ProcessBuilder(
+                        shell ? Watchdog.shellCommand("3600", runId) : Watchdog.javaCommand("3600", runId))
+                .start();
         try {
             try (var stdin = watchdog.outputWriter()) {
                 stdin.write(child + "\n");

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,7 +126,8 @@ public final class SettingsLoader {
     private Map<Setting<?>, SourcedValue> zooKeeper(Path file, String text, Map<Setting<?>, SourcedValue> overrides) {
         String name = file.getFileName().toString();
         Path folder = file.toAbsolutePath().resolveSibling("");
-        ZooCfg cfg = ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), overrides.keySet(), problems);
+        ZooCfg cfg =
+                ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), overrides.keySet(), problems);
         if (!overrides.containsKey(Settings.ID)) {
             SourcedValue id = myId(cfg, overrides, name);
             if (id != null) {

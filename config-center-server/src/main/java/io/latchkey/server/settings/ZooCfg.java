@@ -100,7 +100,8 @@ final class ZooCfg {
      * @param flags ZooKeeper's JVM flags
      * @param overridden the settings that come from flags or the environment
      */
-    static ZooCfg parse(String file, String text, ZooKeeperFlags flags, Set<Setting<?>> overridden, ValidationErrors problems) {
+    static ZooCfg parse(
+            String file, String text, ZooKeeperFlags flags, Set<Setting<?>> overridden, ValidationErrors problems) {
         ZooCfg cfg = new ZooCfg(file, problems);
         Properties properties = cfg.properties(text);
         cfg.read(properties);

@@ -7,7 +7,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Reads the access control settings of a {@code zoo.cfg}. Whatever ZooKeeper would deny is denied here too. Where that
@@ -37,7 +36,8 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
 
     /** Returns whether only this class reads the key. */
     static boolean isAccessKey(String key) {
-        return TRUST_STORE_PARTS.keySet().stream().anyMatch(part -> key.equals(TRUST_STORE + part) || key.equals(SERVER_TRUST_STORE + part))
+        return TRUST_STORE_PARTS.keySet().stream()
+                        .anyMatch(part -> key.equals(TRUST_STORE + part) || key.equals(SERVER_TRUST_STORE + part))
                 || REVOCATION.contains(key)
                 || key.startsWith(PROVIDER)
                 || Set.of(
@@ -64,7 +64,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         readCertificates();
         readTrustStore();
         // ZooKeeper rejects a certificate whose revocation status is unknown.
-        REVOCATION.stream().filter(this::isTrue).forEach(key -> cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key));
+        REVOCATION.stream()
+                .filter(this::isTrue)
+                .forEach(key -> cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key));
         readSchemes();
         readFlags(flags);
     }

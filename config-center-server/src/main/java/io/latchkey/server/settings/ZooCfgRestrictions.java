@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param overridden the settings that come from flags or the environment
  */
 record ZooCfgRestrictions(ZooCfg cfg, Properties properties, Set<Setting<?>> overridden, ValidationErrors problems) {
-    private static final Pattern SECURITY = Pattern.compile(
-            "(?i).*(ssl|sasl|tls|https|secur|auth|kerberos|jaas|cert|cipher|(key|trust)store).*");
+    private static final Pattern SECURITY =
+            Pattern.compile("(?i).*(ssl|sasl|tls|https|secur|auth|kerberos|jaas|cert|cipher|(key|trust)store).*");
 
     /** Keys that only grant access, tune TLS, or configure outgoing connections or a feature that does not exist here. */
     private static final Pattern HARMLESS = Pattern.compile(String.join(
@@ -96,10 +96,12 @@ record ZooCfgRestrictions(ZooCfg cfg, Properties properties, Set<Setting<?>> ove
                                 + " empty the value");
             case "ssl.authProvider" ->
                 unless(value.toLowerCase(Locale.ROOT).matches("x509|"), "custom providers are not supported; use x509");
-            case String provider when provider.startsWith(ZooCfgAccess.PROVIDER) ->
+            case String provider
+            when provider.startsWith(ZooCfgAccess.PROVIDER) ->
                 unless(
                         value.matches(BUILT_IN_PROVIDER),
-                        value + " is not supported, so clients that it rejects would be accepted; use a built-in provider");
+                        value
+                                + " is not supported, so clients that it rejects would be accepted; use a built-in provider");
             default ->
                 unless(!cfg.ignoredKeys.contains(key) || !isSecurity(key), "unknown security setting; check its name");
         };

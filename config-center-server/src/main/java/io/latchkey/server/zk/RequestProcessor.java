@@ -468,7 +468,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     void onDisconnect() {
         if (exiting) {
             loop.view()
-                    .submit(new Submission(sessionId, attachment, Caller.SERVER, null, new Request.ExpireSession(sessionId)))
+                    .submit(new Submission(
+                            sessionId, attachment, Caller.SERVER, null, new Request.ExpireSession(sessionId)))
                     .onFailure(e -> loop.warn("exit", "The session of an exited client stays until its timeout: " + e));
         }
     }

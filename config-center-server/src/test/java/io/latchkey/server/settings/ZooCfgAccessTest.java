@@ -228,8 +228,7 @@ class ZooCfgAccessTest {
     @Test
     void zookeeper_options_in_java_env_cause_a_notice_without_their_values() throws Exception {
         Files.writeString(
-                dir.resolve("java.env"),
-                "SERVER_JVMFLAGS='-Dzookeeper.enforceQuota=true -Dzookeeper.skipACL=hunter2'");
+                dir.resolve("java.env"), "SERVER_JVMFLAGS='-Dzookeeper.enforceQuota=true -Dzookeeper.skipACL=hunter2'");
         assertThat(read("skipACL=no").notices())
                 .containsExactly("ZooKeeper options in " + dir.resolve("java.env") + " are not read; move"
                         + " these keys to zoo.cfg to apply them: enforceQuota");

@@ -164,8 +164,7 @@ class ZooCfgFilesTest {
                 electionAlg=3
                 """);
         assertThat(SettingsLoader.load(cfg, Map.of(), Map.of()).notices())
-                .containsExactly("zoo.cfg: ignoring unsupported keys: autopurge.purgeInterval,"
-                        + " electionAlg");
+                .containsExactly("zoo.cfg: ignoring unsupported keys: autopurge.purgeInterval," + " electionAlg");
     }
 
     @ParameterizedTest

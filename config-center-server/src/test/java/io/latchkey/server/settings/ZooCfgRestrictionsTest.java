@@ -46,7 +46,8 @@ class ZooCfgRestrictionsTest {
             ResolvedSettings dedicated = read(common + location + "=/clients.pem", Map.of());
             assertThat(dedicated.find(clients.file())).isEqualTo(Path.of("/clients.pem"));
             assertThat(dedicated.find(clients.password())).isNull();
-            assertThat(read(common + password + location + "=/clients.jks", Map.of()).find(clients.password()))
+            assertThat(read(common + password + location + "=/clients.jks", Map.of())
+                            .find(clients.password()))
                     .isEqualTo("own");
             ResolvedSettings empty = read(common + password + location + "=", Map.of());
             assertThat(empty.find(clients.file())).isEqualTo(Path.of("/servers.jks"));
@@ -113,6 +114,7 @@ class ZooCfgRestrictionsTest {
         assertThatThrownBy(() -> read("", flag))
                 .hasMessageContaining("add ssl.server.trustStore.location to zoo.cfg")
                 .hasMessageNotContaining("hunter2");
-        assertThatCode(() -> read("ssl.server.trustStore.location=/ca.pem", flag)).doesNotThrowAnyException();
+        assertThatCode(() -> read("ssl.server.trustStore.location=/ca.pem", flag))
+                .doesNotThrowAnyException();
     }
 }

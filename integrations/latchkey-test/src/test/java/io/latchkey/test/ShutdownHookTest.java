@@ -31,8 +31,10 @@ class ShutdownHookTest {
         private Program() {}
 
         public static void main(String[] args) throws Exception {
-            ClientOptions options =
-                    ClientOptions.builder(args[0]).owner("program").sessionTimeout(SESSION).build();
+            ClientOptions options = ClientOptions.builder(args[0])
+                    .owner("program")
+                    .sessionTimeout(SESSION)
+                    .build();
             LockClient locks = LockClient.connect(options);
             locks.lock("work").acquire();
             Path end = Path.of(args[1]);

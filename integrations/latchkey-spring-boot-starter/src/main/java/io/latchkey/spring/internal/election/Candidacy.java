@@ -88,10 +88,7 @@ final class Candidacy implements LeadershipListener {
                 return null;
             });
         } catch (Throwable e) {
-            LOG.error(
-                    "An Elected listener of election '{}' failed",
-                    election.name(),
-                    redaction.apply(e));
+            LOG.error("An Elected listener of election '{}' failed", election.name(), redaction.apply(e));
         }
     }
 

@@ -197,7 +197,8 @@ class ElectionWorkTest {
     void a_listener_that_throws_ends_the_term_and_the_instance_rejoins() throws Exception {
         try (var context = locks.context(CANDIDATE, FailingOnce.class)) {
             LockFixture.get(context.getBean(FailingOnce.class).thirdTerm());
-            assertThat(LockFixture.get(locks.other.election("scheduler").current())).isPresent();
+            assertThat(LockFixture.get(locks.other.election("scheduler").current()))
+                    .isPresent();
         }
     }
 
