@@ -151,6 +151,37 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void gray_value_that_predates_the_acl_is_hidden_in_the_tree() throws Exception {
+        publish("canary", "pin", "old");
+        send(
+                HttpMethod.POST,
+                "namespaces/canary/gray",
+                "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"pin\", \"value\": \"%s\"}]}"
+                        .formatted(SECRET));
+        String path = "tree?path=/latchkey/gray/canary/1/0";
+        assertThat(get(path).body()).contains(SECRET);
+
+        owner.setACL("/config/canary/pin", Ids.CREATOR_ALL_ACL, -1);
+
+        assertProblem(get(path), 403, "not-allowed", "protected by an ACL");
+    }
+
+    /** The CLI relies on this to warn of a partial export, and to refuse an empty one. */
+    @Test
+    void explanation_of_a_read_reports_the_keys_that_acls_hide() throws Exception {
+        publish("till", "db/pin", SECRET);
+        publish("till", "dbs/url", "public");
+        owner.setACL("/config/till/db/pin", Ids.CREATOR_ALL_ACL, -1);
+
+        String explain = "access/explain?verb=read&target=config:till/";
+        assertThat(json(get(explain)).getMap()).containsEntry("allowed", false).containsEntry("some", true);
+        assertThat(json(get(explain + "db/")).getMap())
+                .containsEntry("allowed", false)
+                .containsEntry("some", false);
+        assertThat(json(get(explain + "dbs/")).getMap()).containsEntry("allowed", true);
+    }
+
+    @Test
     void deleting_and_recreating_a_key_does_not_reveal_its_versions() throws Exception {
         publish("safe", "open", "public");
         long start = server.tree().zxid();

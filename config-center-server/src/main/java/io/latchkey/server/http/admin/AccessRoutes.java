@@ -5,6 +5,11 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyAcls;
+import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -292,7 +297,7 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         Resource target = BodyFields.parseOrReject(() -> Resource.parse(verb, required(request, "target")));
         String principal = request.query("who");
         AuthenticatedCaller caller = request.caller();
-        loop.read(request, tree -> {
+        loop.readInBackground(request, tree -> {
             AccessPolicy policy = loop.policy(tree);
             Identity requested = caller.identity();
             if (principal != null && !principal.equals(requested.toString())) {
@@ -306,14 +311,37 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
                 }
             }
             AccessDecision decision = policy.decide(requested, verb, target);
+            boolean some = policy.allowsAnyUnder(requested, verb, target);
+            // An export asks this to learn whether it is complete. ACLs depend on the address, so only on the caller's.
+            if (principal == null && verb == Action.READ && decision.allowed()) {
+                List<ConfigKey> keys = restrictedKeys(caller.at(tree).acls(), target);
+                long readable =
+                        keys.stream().filter(caller.at(tree)::canReadKey).count();
+                if (readable < keys.size()) {
+                    decision = new AccessDecision(false, "an ACL protects a key of " + target);
+                    some = readable > 0;
+                }
+            }
             return ApiResponse.ok(new JsonObject()
                     .put("who", requested.toString())
                     .put("verb", verb.externalName())
                     .put("target", target.toString())
                     .put("allowed", decision.allowed())
-                    .put("some", policy.allowsAnyUnder(requested, verb, target))
+                    .put("some", some)
                     .put("because", decision.reason()));
         });
+    }
+
+    /** Returns the keys at or under the target, or none if their namespace has no ACLs. */
+    private static List<ConfigKey> restrictedKeys(KeyAcls acls, Resource target) {
+        String namespace = target.name().split("/", -1)[0];
+        if (target.kind() != Resource.ResourceType.CONFIG || !acls.restricts(namespace)) {
+            return List.of();
+        }
+        return KeyIndex.all(new ConfigTree(acls.tree()), namespace).stream()
+                .map(key -> new ConfigKey(namespace, key))
+                .filter(key -> ZPath.isAtOrBelow(key.path(), ConfigKey.ROOT + "/" + target.name()))
+                .toList();
     }
 
     private static String required(ApiRequest request, String name) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.audit.ReadAuditor;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
@@ -13,6 +14,7 @@ import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.search.KeySearch;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.GrayRelease;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.ReadScope;
 import io.latchkey.server.security.authz.Resource;
@@ -144,9 +146,16 @@ public final class ConfigReader {
         return data;
     }
 
-    /** The versions and drafts of a key may predate its ACL. */
+    /** The versions, drafts, gray and scheduled values of a key may predate its ACL. */
     private boolean isOfProtectedKey(String path, Resource target) {
-        ConfigKey key = target.kind() == Resource.ResourceType.CONFIG && !target.isNamespaceRecord()
+        if (target.isNamespaceRecord()) {
+            // These hold values, but their paths do not name the keys.
+            return (ZPath.isAtOrBelow(path, ReservedPath.GRAY_RELEASES)
+                            || ZPath.isAtOrBelow(path, ReservedPath.ROLLOUTS))
+                    && caller.acls()
+                            .restricts(target.name().substring(0, target.name().indexOf('/')));
+        }
+        ConfigKey key = target.kind() == Resource.ResourceType.CONFIG
                 ? ConfigKey.fromPath(ConfigKey.ROOT + "/" + target.name())
                 : null;
         return key != null && !key.path().equals(path) && !caller.acls().mayRead(key);
