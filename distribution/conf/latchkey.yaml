@@ -52,7 +52,7 @@ client:
   #readOnlyMode: false
   # Allow the super user to change the membership with ZooKeeper's reconfig command.
   #reconfig: true
-  # Disable all ACL checks.
+  # Disable all ACL checks. Once a user exists, roles still apply.
   #skipAcl: false
   # Average number of new connections accepted per second; 0 means unlimited.
   #newPerSecondMax: 0

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +191,26 @@ class AnonymousAccessTest {
             assertThat(role("anonymous").getInteger("version"))
                     .as("it stays stored, because the previous release allows everything without it")
                     .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void roles_apply_although_acls_are_skipped() throws Exception {
+        start(Map.of(Settings.CLIENT_SKIP_ACL, "true"));
+        publish("orders/keys/secret");
+        publish("public/keys/motd");
+        try (ZooKeeper anonymous = nodes.connect(1)) {
+            anonymous.setACL(PUBLIC, new ArrayList<>(List.of(new ACL(Perms.ALL, new Id("digest", "other:hash")))), -1);
+            addUser("ann", "admin");
+            addUser("ben", "reader:public");
+            try (ZooKeeper ben = signedIn("ben")) {
+                for (ZooKeeper client : List.of(anonymous, ben)) {
+                    assertThat(reads(client, SECRET)).isFalse();
+                    assertThatThrownBy(() -> client.setData(PUBLIC, new byte[1], -1))
+                            .isInstanceOf(NoAuthException.class);
+                }
+                assertThat(reads(ben, PUBLIC)).as("the ACL is skipped").isTrue();
+            }
         }
     }
 

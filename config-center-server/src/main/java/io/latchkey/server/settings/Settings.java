@@ -119,7 +119,7 @@ public final class Settings {
     public static final Setting<Boolean> CLIENT_RECONFIG =
             flag("client.reconfig", true, "allow the super user to change the membership with reconfig");
     public static final Setting<Boolean> CLIENT_SKIP_ACL =
-            flag("client.skipAcl", false, "skip all ACL checks, so that every client can read and write everything");
+            flag("client.skipAcl", false, "skip all ACL checks; once a user exists, roles still apply");
     public static final Setting<Integer> CLIENT_NEW_PER_SECOND_MAX = setting(
             "client.newPerSecondMax",
             SettingType.intRange(0, 1_000_000),

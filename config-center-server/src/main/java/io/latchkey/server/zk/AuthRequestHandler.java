@@ -371,8 +371,6 @@ final class AuthRequestHandler {
         private static final String IP = "ip";
         private static final String DIGEST = "digest";
         private static final String X509 = "x509";
-        /** The ID that marks a caller as the super user. */
-        private static final Id SUPER = new Id("super", "");
 
         private SchemeAuthenticator() {}
 
@@ -407,7 +405,7 @@ final class AuthRequestHandler {
             List<Id> ids = new ArrayList<>(caller.ids());
             boolean isSuper = isSuper(id, config.superDigest());
             if (isSuper) {
-                ids.add(SUPER);
+                ids.add(ClientPortAuthorizer.SUPER);
             }
             ids.add(id);
             return new Caller(List.copyOf(ids), caller.trusted() || isSuper);

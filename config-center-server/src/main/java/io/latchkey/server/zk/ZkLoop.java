@@ -507,7 +507,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             Caller caller = connection.processor.caller();
             if (connection.isOpen()
                     && !watches.isEmpty()
-                    && !caller.trusted()
+                    && !ClientPortAuthorizer.bypassesRoles(caller)
                     && watchedPolicy.changesClientVisibility(
                             before, ClientPortAuthorizer.identity(caller), watches.pathsOf(connection.processor))) {
                 connection.closeAfterReplies("the permissions for a watched znode have changed");

@@ -60,7 +60,7 @@ public record Caller(List<Id> ids, boolean trusted, List<Metadata> metadata) {
      * Returns whether the server itself is the requester, as opposed to a client that bypasses ACLs, which has at least
      * an address id.
      */
-    boolean isServer() {
+    public boolean isServer() {
         return trusted && ids.stream().noneMatch(id -> id.scheme().equals("ip"));
     }
 }

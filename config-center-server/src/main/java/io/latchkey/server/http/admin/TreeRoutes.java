@@ -277,7 +277,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     /** A client with the visitor's identity, so that ACLs apply and system znodes stay protected. */
     private static Caller asClientCaller(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        // The leader checks no roles for a trusted caller, so client.skipAcl does not suffice.
+        // A leader of the previous release checks no roles for a trusted caller, so client.skipAcl does not suffice.
         Caller anonymous = new Caller(
                 caller.aclCaller().ids(),
                 AclOverride.isRequested(request.context().request()));

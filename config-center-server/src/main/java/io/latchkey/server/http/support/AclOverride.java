@@ -21,7 +21,7 @@ public final class AclOverride {
 
     private static final Logger log = LoggerFactory.getLogger(AclOverride.class);
 
-    /** The leader checks no roles for a caller that is exempt from ACLs. */
+    /** A leader of the previous release checks no roles for a caller that is exempt from ACLs. */
     private static final List<Resource> EVERYTHING =
             List.of(Resource.ENSEMBLE, Resource.namespace(""), Resource.lock(""), Resource.path("/"));
 

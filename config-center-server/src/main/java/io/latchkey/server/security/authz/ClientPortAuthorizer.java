@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * are checked on the leader, against the tree that they modify. Confined to one thread.
  */
 public final class ClientPortAuthorizer implements WriteRule {
+    /** The ID that marks a caller as the super user. */
+    public static final Id SUPER = new Id("super", "");
+
     private static final String CONFIG = "/config/";
     private static final Set<String> SHARED_ROOTS = Set.of("/config", "/locks", "/elections");
     private static final String SOME_NUMBER = "0000000000";
@@ -68,7 +71,15 @@ public final class ClientPortAuthorizer implements WriteRule {
 
     /** Returns whether only ACLs govern this client's access. */
     public static boolean isAclOnly(AccessPolicy policy, Caller caller) {
-        return policy.isOpen() || caller.trusted();
+        return policy.isOpen() || bypassesRoles(caller);
+    }
+
+    /**
+     * Returns whether the caller is the server or the super user. Any other client that bypasses ACLs, as with {@code
+     * client.skipAcl}, still has only its roles.
+     */
+    public static boolean bypassesRoles(Caller caller) {
+        return caller.trusted() && (caller.isServer() || caller.ids().contains(SUPER));
     }
 
     /** Returns whether the client is authenticated as an identity that may change the cluster membership. */

@@ -17,7 +17,9 @@ public final class ReadScopeCache {
             "ReferenceEquality") // Each authentication creates a new caller, and comparing the IDs would be slower.
     public ReadScope scope(AccessPolicy now, Caller requester) {
         if (now != policy || requester != caller) {
-            scope = requester.trusted() ? ReadScope.ALL : now.clientReadScope(ClientPortAuthorizer.identity(requester));
+            scope = ClientPortAuthorizer.bypassesRoles(requester)
+                    ? ReadScope.ALL
+                    : now.clientReadScope(ClientPortAuthorizer.identity(requester));
             policy = now;
             caller = requester;
         }
@@ -29,7 +31,7 @@ public final class ReadScopeCache {
      * learn as much through conditional writes.
      */
     public static Visibility visibilityFromWriteAccess(AccessPolicy now, Caller requester, String path) {
-        return requester.trusted()
+        return ClientPortAuthorizer.bypassesRoles(requester)
                 ? Visibility.ALL
                 : now.visibilityFromWriteAccess(ClientPortAuthorizer.identity(requester), path);
     }
