@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to the namespace and key prefix
  * @param unchanged the keys that are already in that state
+ * @param prunes whether all other keys under the prefix must be absent
  * @param declaration null unless the plan is the source of truth for its keys
  */
 public record ChangePlan(
         KeyName to,
         List<Step> steps,
         List<String> unchanged,
+        boolean prunes,
         boolean createsNamespace,
         @Nullable Declaration declaration) {
     /** The action for a key. */
@@ -63,7 +65,7 @@ public record ChangePlan(
     }
 
     ChangePlan(KeyName to, List<Step> steps) {
-        this(to, steps, List.of(), false, null);
+        this(to, steps, List.of(), false, false, null);
     }
 
     /** @param prune whether to delete keys that are not in the desired state */
@@ -86,11 +88,11 @@ public record ChangePlan(
                 }
             });
         }
-        return new ChangePlan(to, steps, unchanged, live.isAbsent(), null);
+        return new ChangePlan(to, steps, unchanged, prune, live.isAbsent(), null);
     }
 
     ChangePlan declaring(Declaration declared) {
-        return new ChangePlan(to, steps, unchanged, createsNamespace, declared);
+        return new ChangePlan(to, steps, unchanged, prunes, createsNamespace, declared);
     }
 
     /** Returns the claim on the declared keys, which covers no key if the plan declares none. */
@@ -113,6 +115,7 @@ public record ChangePlan(
                                 : step)
                         .toList(),
                 unchanged,
+                prunes,
                 createsNamespace,
                 declaration);
     }

@@ -33,7 +33,9 @@ public final class PlanExecutor {
     private final @Nullable RolloutOptions rollouts;
     private final PrintWriter out;
     private final Map<ChangePlan, PlanPreview> shown = new HashMap<>();
-    private final List<AwaitedChange> executed = new ArrayList<>();
+    private final List<Executed> executed = new ArrayList<>();
+
+    private record Executed(ChangePlan plan, JsonNode releases) {}
 
     /** @param results the JSON result for each plan, up to the first whose rollout does not complete */
     public record Outcome(ArrayNode results, int exitCode) {
@@ -148,7 +150,7 @@ public final class PlanExecutor {
                     verifyClaimsOfRollouts(routes.subList(0, i));
                 }
                 exitCode = execute(routes.get(i), result);
-                recordForWait(plans.get(i), result.path("releases"));
+                executed.add(new Executed(plans.get(i), result.path("releases")));
             }
         } catch (CliException e) {
             throw e.exitCode() == ExitCode.ROLLOUT_ENDED ? e : withProgress(e, done);
@@ -160,19 +162,36 @@ public final class PlanExecutor {
         return new Outcome(done, exitCode);
     }
 
-    private void recordForWait(ChangePlan plan, JsonNode releases) {
-        List<String> keys = new ArrayList<>(plan.unchanged());
-        plan.changes().forEach(step -> keys.add(step.key()));
-        if (!dryRun && !keys.isEmpty()) {
-            executed.add(
-                    AwaitedChange.of(plan.to(), keys, releases.valueStream().toList()));
-        }
-    }
-
     /** Waits for the executed plans as {@link DeliveryWait#after} does. */
     public CommandResult awaitDelivery(DeliveryWait wait, CommandResult result, Consumer<CommandResult> print)
             throws InterruptedException {
-        return wait.after(result, print, publisher.client(), executed);
+        if (dryRun || wait.timeout() == null || result.exitCode() != ExitCode.OK) {
+            return result;
+        }
+        List<AwaitedChange> changes = new ArrayList<>();
+        for (Executed each : executed) {
+            List<String> keys = awaitedKeys(each.plan());
+            if (!keys.isEmpty()) {
+                changes.add(AwaitedChange.of(
+                        each.plan().to(), keys, each.releases().valueStream().toList()));
+            }
+        }
+        return wait.after(result, print, publisher.client(), changes);
+    }
+
+    /** Includes what an earlier run has published or pruned, so that repeating a failed command does not succeed. */
+    private List<String> awaitedKeys(ChangePlan plan) throws InterruptedException {
+        List<String> keys = new ArrayList<>(plan.unchanged());
+        plan.changes().forEach(step -> keys.add(step.key()));
+        if (plan.prunes() && !plan.createsNamespace()) {
+            JsonNode deleted = publisher.client().get(plan.to().namespaceApiPath() + "/deleted");
+            deleted.path("keys")
+                    .valueStream()
+                    .map(entry -> entry.path("key").asText())
+                    .filter(key -> key.startsWith(plan.to().key()))
+                    .forEach(keys::add);
+        }
+        return keys;
     }
 
     /** A newer job cannot claim a namespace that does not exist yet or whose directory it lacks, but it claims these. */

@@ -111,6 +111,20 @@ class DeliveryWaitTest {
     }
 
     @Test
+    void a_repeated_apply_reports_the_rejection_of_a_pruned_key() throws Exception {
+        subscribe("pruned");
+        Path files = Files.createDirectories(dir.resolve("pruning/pruned"));
+        Files.writeString(files.resolve("user"), "good");
+        Files.writeString(files.resolve("password"), "good");
+        String apply = "apply --prune --wait 300s -f " + files.getParent();
+        assertApplied(run(apply));
+
+        Files.delete(files.resolve("password"));
+        assertRefused(run(apply), "password");
+        assertRefused(run(apply), "password");
+    }
+
+    @Test
     void every_command_that_publishes_can_wait() throws Exception {
         subscribe("all");
         assertRefused(put("all/a", "bad"), "a");
