@@ -32,6 +32,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
      * @param unread requested keys that nothing in the application has read
      * @param gray the keys with a different value, each with its gray release number
      * @param incomplete whether the client may have omitted requested keys from these lists
+     * @param lostToChange whether the client is offline, and rejected the change or vanished instead of acknowledging it
      */
     public record ClientStatus(
             SubscriberEntry known,
@@ -42,7 +43,8 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             List<DeliveryRemark> unconfirmed,
             List<DeliveryRemark> unread,
             Map<String, Integer> gray,
-            boolean incomplete) {}
+            boolean incomplete,
+            boolean lostToChange) {}
 
     /** Builds a report sorted by application and instance. */
     public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted) {
@@ -111,7 +113,14 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
                 List.copyOf(unconfirmed),
                 List.copyOf(unread),
                 new TreeMap<>(gray),
-                incomplete);
+                incomplete,
+                !here && isLostToChange(receipt, last, refused));
+    }
+
+    private static boolean isLostToChange(DeliveryAck receipt, LastChange last, List<DeliveryRemark> refused) {
+        boolean outlivedCommit = last.timeMs() > 0 && receipt.sinceMs() >= last.timeMs();
+        return (outlivedCommit && receipt.zxid() < last.zxid())
+                || refused.stream().anyMatch(each -> each.kind() == DeliveryRemark.Kind.REFUSED);
     }
 
     private static boolean isOfGray(DeliveryRemark rejection, Map<String, Integer> gray) {

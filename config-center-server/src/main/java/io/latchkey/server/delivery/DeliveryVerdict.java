@@ -42,7 +42,9 @@ public enum DeliveryVerdict {
                 .filter(client -> client.state() == DeliveryState.OFFLINE)
                 .filter(client -> !connected.contains(name(client)) || !isDenied(client, denied))
                 .toList();
+        // The change may have crashed an instance, which must not become a success if the caller waits long enough.
         if (report.count(DeliveryState.PENDING) > 0
+                || offline.stream().anyMatch(client -> client.lostToChange() && !connected.contains(name(client)))
                 || offline.stream()
                         .anyMatch(client -> nowMs - client.sinceMs() < RECONNECT_MS || isDenied(client, denied))) {
             return PENDING;

@@ -4,6 +4,7 @@ import static io.latchkey.server.delivery.DeliveryState.APPLIED;
 import static io.latchkey.server.delivery.DeliveryState.OFFLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.delivery.DeliveryReport.ClientStatus;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ class DeliveryVerdictTest {
                 List.of(),
                 List.of(),
                 Map.of(),
+                false,
                 false);
     }
 
@@ -53,6 +55,46 @@ class DeliveryVerdictTest {
         assertThat(withApplied(instance("b", OFFLINE, 29_999))).isEqualTo(DeliveryVerdict.PENDING);
         assertThat(withApplied(instance("b", OFFLINE, 30_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
         assertThat(withApplied(instance("b", OFFLINE, 60_000, DENIED))).isEqualTo(DeliveryVerdict.PENDING);
+    }
+
+    /** Returns the status of an instance that went offline at 50 s, for version 2 with zxid 7. */
+    private static ClientStatus lost(long acknowledged, long committedMs, DeliveryRemark... remarks) {
+        ConfigSubscriber subscriber = instance("b", OFFLINE, 0).known().subscriber();
+        DeliveryAck ack = new DeliveryAck(SubscriberPresence.LOST, 50_000, acknowledged, 0, List.of(remarks));
+        ExpectedValues wanted = new ExpectedValues() {
+            @Override
+            public LastChange lastFor(ConfigSubscriber any) {
+                return new LastChange(7, committedMs);
+            }
+
+            @Override
+            public Integer version(String key) {
+                return 2;
+            }
+
+            @Override
+            public Map<String, Integer> gray(ConfigSubscriber any) {
+                return Map.of();
+            }
+
+            @Override
+            public long grayZxid(SubscriberEntry any) {
+                return 0;
+            }
+        };
+        return DeliveryReport.of(List.of(new SubscriberEntry(subscriber, ack, 0)), wanted)
+                .clients()
+                .getFirst();
+    }
+
+    @Test
+    void an_instance_that_the_change_may_have_crashed_keeps_counting() {
+        DeliveryRemark refusal = new DeliveryRemark("pool", 2, DeliveryRemark.Kind.REFUSED, "invalid");
+
+        assertThat(withApplied(lost(6, 49_000))).isEqualTo(DeliveryVerdict.PENDING);
+        assertThat(withApplied(lost(7, 49_000, refusal))).isEqualTo(DeliveryVerdict.PENDING);
+        assertThat(withApplied(lost(7, 49_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
+        assertThat(withApplied(lost(6, 51_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
     }
 
     @Test
