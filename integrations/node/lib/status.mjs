@@ -131,7 +131,9 @@ export class DeliveryStatus {
 
   /** Checks a change against earlier reads. Returns why it is unusable, or "". */
   problem(key, value) {
-    return (value && (value.fault ?? this.#uses.get(key)?.problem(value))) ?? "";
+    const problem = (value && (value.fault ?? this.#uses.get(key)?.problem(value))) ?? "";
+    const looksDeleted = value?.bytes && value.text === undefined && this.#values.get(key)?.text !== undefined;
+    return problem || (this.#readsAll && looksDeleted ? "the value must be text" : "");
   }
 
   /**

@@ -42,6 +42,7 @@ export class View {
   #changeNumber = 0;
   #applying = new Set(); // promises of listeners that are still running
   #loaded = false;
+  #unusable = ""; // why the initial load was refused
   #closed = false;
   #disposed = false;
   #liveUntil = 0;
@@ -138,6 +139,7 @@ export class View {
 
   snapshot() {
     this.#ensureRunning();
+    this.#requireRelease();
     this.#status.recordSnapshot();
     return this.#texts;
   }
@@ -186,7 +188,13 @@ export class View {
     this.#ensureRunning();
     const value = this.#values.get(this.#folder + key);
     if (!value) checkSegments(key);
+    this.#requireRelease();
     return value;
+  }
+
+  /** A view that has refused its initial load would otherwise serve fallbacks until the value is corrected. */
+  #requireRelease() {
+    if (!this.#loaded && this.#unusable) throw new InvalidValueError(this.#unusable);
   }
 
   /** `fallback` is an array, which is empty if the caller passed none. */
@@ -379,7 +387,7 @@ export class View {
         const effect = this.#loaded ? "keeps its previous release" : "cannot be loaded";
         this.#context.log("warn", `${this.prefix} ${effect}: ${error.message}`);
       }
-      if (!this.#loaded) this.#error = error;
+      if (!this.#loaded) [this.#error, this.#unusable] = [error, error.message];
       return false;
     }
     this.#replacedSecrets = changed.flatMap(([key]) => this.#values.get(key)?.secrets ?? []);

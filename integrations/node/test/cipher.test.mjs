@@ -82,11 +82,13 @@ scenario("without a key, ciphertext is unusable unless it is passed through", as
   assert.equal(view.get("key"), "old");
   const starting = client.view(name);
   await assert.rejects(starting.ready(LONG), /no encryption key/);
+  assert.throws(() => starting.get("other", "fallback"), /no encryption key/);
   await assert.rejects(client.read(name + "/key"), /no encryption key/);
   assert.throws(() => client.decrypt(UNDECRYPTABLE), /no encryption key/);
   assert.equal((await connect(API, { cipherPassthrough: true }).view(name).ready(LONG)).get("key"), UNDECRYPTABLE);
   assert.throws(() => connect(API, { ...WITH_KEY, cipherPassthrough: true }), /exclusive/);
   await publish("key", "new");
+  await until(() => starting.state === "LIVE");
   assert.equal((await starting.ready(LONG)).get("key"), "new");
 });
 

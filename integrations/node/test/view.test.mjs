@@ -57,3 +57,16 @@ scenario("an unusable value holds back the whole release", async ({ name, client
   assert.deepEqual(seen, [{ later: "1", pool: "40", user: "ben" }]);
   assert.deepEqual(await listed("others"), []);
 });
+
+scenario("a text does not vanish from the snapshot", async ({ name, client, publish }) => {
+  await publish("password", "old");
+  const view = await client.view(name).ready(LONG);
+  view.snapshot();
+  const changes = [
+    { key: "user", value: "ben" },
+    { key: "password", valueBase64: "5A==" },
+  ];
+  await api("POST", `namespaces/${name}/releases`, { changes });
+  await until(async () => (await api("GET", `namespaces/${name}/delivery`)).refused || view.get("user"));
+  assert.deepEqual(view.snapshot(), { password: "old" });
+});

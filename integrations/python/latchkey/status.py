@@ -133,7 +133,12 @@ class _DeliveryStatus:
     def problem(self, key: str, value: Optional[_Value]) -> str:
         """Checks a change against earlier reads. Returns why it is unusable, or ""."""
         use = self._uses.get(key)
-        return "" if value is None else value.fault or (use.problem(value) if use else "")
+        problem = "" if value is None else value.fault or (use.problem(value) if use else "")
+        if not problem and self._reads_all and value and not value.deleted and value.text is None:
+            before = self._values.get(key)
+            if before and before.text is not None:  # it would look deleted
+                return "the value must be text"
+        return problem
 
     def hold_back(self, received: Dict[str, _Value], changed: Collection[str], problems: Dict[str, str]) -> bool:
         """Reports all changes as refused. Returns whether the report is new."""

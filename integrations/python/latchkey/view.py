@@ -89,6 +89,7 @@ class _ViewBase:
         self._status: _DeliveryStatus = _DeliveryStatus(self._root, self._folder)
         self._change_number = 0
         self._loaded = False
+        self._unusable = ""  # why the initial load was refused
         self._closed: bool = False
         self._process = 0
         self._thread: Optional[threading.Thread] = None
@@ -188,6 +189,7 @@ class _ViewBase:
     def snapshot(self) -> Dict[str, str]:
         """Returns a consistent copy of all text values, sorted by key."""
         self._ensure_running()
+        self._require_release()
         self._status.record_snapshot()
         return self._relative(self._values)
 
@@ -218,7 +220,13 @@ class _ViewBase:
         value = self._values.get(self._folder + key)
         if value is None:
             _check_segments(key, key)
+            self._require_release()
         return value
+
+    def _require_release(self) -> None:
+        """A view that has refused its initial load would otherwise serve fallbacks until the value is corrected."""
+        if not self._loaded and self._unusable:
+            raise InvalidValueError(self._unusable)
 
     def _convert(self, key: str, fallback: Any, parse: Callable[[str], Any], expected: str) -> Any:
         value = self._find(key)
@@ -492,7 +500,7 @@ class _ViewBase:
                 effect = "keeps its previous release" if self._loaded else "cannot be loaded"
                 _log.warning("%s %s: %s", self.prefix, effect, error)
             if not self._loaded:
-                self._error = error
+                self._error, self._unusable = error, str(error)
             return None
         self._replaced_secrets = [s for key in changed if key in old for s in old[key].secrets]
         self._release, self._values, self._loaded = release, values, True

@@ -84,12 +84,13 @@ class CipherTest(Base):
         self.await_reason("no encryption key")
         self.assertEqual(view.get("key"), "old")
         starting = self.client.view(self.name)
-        for call, argument in (starting.ready, LONG), (self.client.read, self.name + "/key"):
+        for call, argument in (starting.ready, LONG), (starting.get, "other"), (self.client.read, self.name + "/key"):
             self.assertRaisesRegex(latchkey.InvalidValueError, "no encryption key", call, argument)
         self.assertRaisesRegex(latchkey.InvalidValueError, "no encryption key", self.client.decrypt, UNDECRYPTABLE)
         self.assertEqual(self.connect(cipher_passthrough=True).view(self.name).ready(LONG).get("key"), UNDECRYPTABLE)
         self.assertRaisesRegex(ValueError, "exclusive", self.connect, cipher_passthrough=True, cipher_key=KEYS)
         self.publish("key", "new")
+        until(lambda: starting.state == "LIVE")
         self.assertEqual(starting.ready(LONG).get("key"), "new")
 
     def test_getters_and_reads_decrypt(self) -> None:

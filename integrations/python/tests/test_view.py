@@ -39,6 +39,15 @@ class ViewTest(Base):
         self.assertEqual(seen, [{"later": "1", "pool": "40", "user": "ben"}])
         self.assertEqual(self.instances()[0]["others"], [])
 
+    def test_a_text_does_not_vanish_from_the_snapshot(self):
+        self.publish("password", "old")
+        view = self.client.view(self.name).ready(LONG)
+        view.snapshot()
+        changes = [{"key": "user", "value": "ben"}, {"key": "password", "valueBase64": "5A=="}]
+        api("POST", f"namespaces/{self.name}/releases", {"changes": changes})
+        until(lambda: any(each["state"] == "refused" for each in self.instances()) or view.get("user"))
+        self.assertEqual(view.snapshot(), {"password": "old"})
+
     def test_a_blocked_listener_is_named(self):
         proceed = threading.Event()
         self.addCleanup(proceed.set)

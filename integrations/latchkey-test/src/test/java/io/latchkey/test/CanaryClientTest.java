@@ -107,6 +107,25 @@ class CanaryClientTest {
     }
 
     @Test
+    void local_snapshot_takes_no_unusable_value_that_a_gray_value_hides(
+            LatchkeyServer server, ConfigClient admin, @TempDir Path dir) throws Exception {
+        startGray(server, admin, "hidden");
+        try (ConfigClient canary = server.configClient("canary", options -> options.snapshotDir(dir))) {
+            ConfigView view = canary.view("hidden").ready(Waiting.DEADLINE);
+            assertThat(view.getInt("max", 0)).isEqualTo(2);
+            Waiting.until(
+                    "the snapshot exists", () -> Files.exists(new ConfigSnapshotFile(dir, "/config/hidden").file()));
+            Waiting.get(admin.release()
+                    .put("hidden/max", "many")
+                    .put("hidden/last", "1")
+                    .publish());
+            Waiting.until("the release arrives", () -> view.get("last").isPresent());
+        }
+
+        assertThat(startOffline(dir, "hidden")).isEqualTo(Map.of("max", "1", "old", "1"));
+    }
+
+    @Test
     void closing_writes_the_last_change_to_the_local_snapshot(
             LatchkeyServer server, ConfigClient admin, @TempDir Path dir) throws Exception {
         startGray(server, admin, "closed");

@@ -72,6 +72,9 @@ class WholeReleaseTest {
             assertThatThrownBy(() -> view.ready(Waiting.DEADLINE))
                     .isInstanceOf(ConfigFormatException.class)
                     .hasMessageContainingAll("password", "passthrough");
+            assertThatThrownBy(() -> view.getString("user", "fallback")).isInstanceOf(ConfigFormatException.class);
+            assertThatThrownBy(() -> view.value("user", String.class, "")).isInstanceOf(ConfigFormatException.class);
+            assertThatThrownBy(view::snapshot).isInstanceOf(ConfigFormatException.class);
             assertThat(raw.ready(Waiting.DEADLINE).get("password")).contains("{cipher}AAAA");
             Waiting.get(admin.publish("secret/password", "plain"));
             Waiting.get(view.readyAsync());

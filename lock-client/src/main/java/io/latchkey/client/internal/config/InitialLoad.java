@@ -1,6 +1,5 @@
 package io.latchkey.client.internal.config;
 
-import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ConnectTimeoutException;
 import io.latchkey.client.ConnectionState;
@@ -9,7 +8,6 @@ import io.latchkey.client.StaleCause;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -110,10 +108,7 @@ final class InitialLoad {
                 throw unreachable ? new ConnectTimeoutException(message) : new ServiceUnavailableException(message);
             }
         }
-        Map<String, String> faults = store.faults();
-        if (store.refused.isDone() && !store.ready.isDone() && !faults.isEmpty()) {
-            throw new ConfigFormatException("configuration " + prefix.key() + " has unusable values: " + faults);
-        }
+        store.requireUsable(prefix.key());
         Optional<StaleCause> denial = staleness.cause();
         if (denial.isPresent() && !store.ready.isDone()) {
             denialReported = true;

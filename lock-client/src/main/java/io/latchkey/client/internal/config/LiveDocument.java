@@ -130,6 +130,7 @@ final class LiveDocument implements ConfigDocument, ReleaseChecks.Binding {
 
         @Override
         public T get() {
+            view.reader.requireRelease();
             store.awaitChange();
             return value;
         }

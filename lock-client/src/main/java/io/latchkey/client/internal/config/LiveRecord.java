@@ -62,6 +62,7 @@ final class LiveRecord<T> implements ConfigValue<T>, ReleaseChecks.Binding {
 
     @Override
     public T get() {
+        view.reader.requireRelease();
         store.awaitChange();
         return record;
     }

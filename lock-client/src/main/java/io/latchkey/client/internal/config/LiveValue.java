@@ -33,6 +33,7 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
 
     @Override
     public T get() {
+        view.reader.requireRelease();
         Conversion<T> seen = last;
         StoredValue stored = view.currentValue(key);
         if (seen.stored() == stored) {

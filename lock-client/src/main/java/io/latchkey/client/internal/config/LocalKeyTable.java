@@ -1,6 +1,7 @@
 package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigChange;
+import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
@@ -118,9 +119,22 @@ final class LocalKeyTable {
         return held;
     }
 
-    /** Returns the reason for each unusable key. */
-    SortedMap<String, String> faults() {
-        return faults;
+    /** @throws ConfigFormatException if there are no values because the initial load is unusable */
+    void requireUsable(String prefix) {
+        SortedMap<String, String> reasons = faults;
+        if (!reasons.isEmpty() && refused.isDone() && !ready.isDone()) {
+            throw new ConfigFormatException("configuration " + prefix + " has unusable values: " + reasons);
+        }
+    }
+
+    /** Returns whether the published values that a gray release hides would be usable. */
+    boolean wouldAccept(List<SnapshotEntry> hidden) {
+        List<Update> updates = hidden.stream()
+                .map(key -> new Update(key.name(), StoredValue.of(key.value(), key.version(), key.zxid()), key.zxid()))
+                .filter(update -> !layers.isTemplate(update))
+                .map(layers::decrypt)
+                .toList();
+        return checks.check(updates, entries, _ -> {}).isEmpty();
     }
 
     /** Returns the value as last received, even if it is held back. */

@@ -158,14 +158,16 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
         busy = true;
         due = false;
         List<SnapshotEntry> published = new ArrayList<>(store.published());
+        List<SnapshotEntry> hidden = new ArrayList<>();
         CompletableFuture<?>[] reads = store.grayVersions.keySet().stream()
                 .filter(key -> grayCheckpoint)
-                .map(key -> readPublished(key, published))
+                .map(key -> readPublished(key, hidden))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture<Boolean> complete = CompletableFuture.allOf(reads).handle((nothing, failure) -> {
             // A key that a stale view fails to find may be lost rather than unpublished.
-            if (failure == null
-                    && (reads.length == 0 || (canRead() && (leaving || store.state() != ConfigView.State.STALE)))) {
+            boolean live = leaving || store.state() != ConfigView.State.STALE;
+            if (failure == null && (reads.length == 0 || (canRead() && live && store.wouldAccept(hidden)))) {
+                published.addAll(hidden);
                 previous = current;
                 current = published;
                 return true;

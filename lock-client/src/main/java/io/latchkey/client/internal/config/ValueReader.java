@@ -110,11 +110,22 @@ final class ValueReader {
     /** Returns the current value on behalf of the application. */
     private @Nullable StoredValue lookUp(String key, KeyReads.Kind kind) {
         StoredValue value = store.entries.get(key);
+        if (value == null) {
+            requireRelease();
+        }
         reads.add(key, value, value == null && store.ready.isDone() ? KeyReads.Kind.WHILE_ABSENT : kind);
         return value;
     }
 
+    /** A view that has refused its initial load would otherwise serve fallbacks for as long as the value is published. */
+    void requireRelease() {
+        if (!lastGood && !store.ready.isDone()) {
+            store.requireUsable(view.prefix());
+        }
+    }
+
     Map<String, String> snapshot() {
+        requireRelease();
         reads.readsAll();
         store.checks.requireAllAsText();
         Map<String, StoredValue> all = store.readConsistently(stamp -> new TreeMap<>(store.entries));

@@ -75,6 +75,12 @@ final class ValueResolver {
         return new LocalKeyTable.Update(update.key(), clear, update.zxid());
     }
 
+    /** Returns whether the visible value would depend on other keys. */
+    boolean isTemplate(LocalKeyTable.Update update) {
+        StoredValue value = update.value();
+        return placeholders && value != null && Placeholders.containsPlaceholder(value.text);
+    }
+
     private List<LocalKeyTable.Update> applyOverrides(List<LocalKeyTable.Update> updates) {
         List<LocalKeyTable.Update> visible = new ArrayList<>();
         if (!begun) {
