@@ -173,7 +173,7 @@ class Subscriber {
     enabled: true`:""}
 spring:
   config:
-    import: ${JSON.stringify(`optional:latchkey:${t}`)}
+    import: ${JSON.stringify(`latchkey:${t}`)}
   main:
     keep-alive: true`,Python:`import latchkey, threading
 

@@ -91,7 +91,7 @@ export function subscriberSnippets(endpoints, ns, key) {
   servers: ${s}${endpoints.tls ? '\n  tls:\n    enabled: true' : ''}
 spring:
   config:
-    import: ${JSON.stringify(`optional:latchkey:${ns}`)}
+    import: ${JSON.stringify(`latchkey:${ns}`)}
   main:
     keep-alive: true`,
     Python: `import latchkey, threading
