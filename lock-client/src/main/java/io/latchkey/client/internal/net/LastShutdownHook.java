@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an action after the application's shutdown hooks have returned, when the JVM is about to halt. The action is
- * skipped if that cannot be established.
+ * skipped if that cannot be established, or if the JVM has child processes.
  *
  * <p>The JVM has no API for this. One thread starts all hooks, and then joins them in the same order. So the earlier
  * hooks have returned once it joins this one, and the later hooks are the threads that existed, but had not started,
- * when it started this one.
+ * when it started this one. {@link HaltGate} then confirms that no hook remains.
  */
 final class LastShutdownHook extends Thread {
     private static final String NAME = "latchkey-halt";
@@ -27,6 +27,7 @@ final class LastShutdownHook extends Thread {
     private Thread starter = this;
     private Set<Thread> startedEarlier = Set.of();
     private long firstNewId;
+    private volatile boolean cancelled;
 
     private LastShutdownHook(Runnable action) {
         super(NAME);
@@ -45,6 +46,7 @@ final class LastShutdownHook extends Thread {
     }
 
     private void cancel() {
+        cancelled = true;
         try {
             Runtime.getRuntime().removeShutdownHook(this);
         } catch (IllegalStateException e) {
@@ -63,23 +65,28 @@ final class LastShutdownHook extends Thread {
     @Override
     public void run() {
         try {
-            long end = MonotonicClock.system().nanos() + WAIT_MAX.toNanos();
-            if (awaitEarlierHooks(end) && awaitLaterHooks(end)) {
-                action.run();
+            long end = deadline(WAIT_MAX);
+            if (awaitWaiting(starter, this, end) && awaitLaterHooks(end)) {
+                HaltGate.add(starter, () -> {
+                    if (!cancelled) {
+                        action.run();
+                    }
+                });
             }
         } catch (InterruptedException e) {
             interrupt();
         }
     }
 
-    private boolean awaitEarlierHooks(long end) throws InterruptedException {
+    /** Returns whether the thread waits for the monitor, or in it, before the deadline. */
+    static boolean awaitWaiting(Thread starter, Object monitor, long end) throws InterruptedException {
         while (remaining(end).isPositive()) {
             ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(starter.threadId());
             if (info == null) {
                 return false; // A virtual thread has called System.exit.
             }
             @Nullable LockInfo awaited = info.getLockInfo();
-            if (awaited != null && awaited.getIdentityHashCode() == System.identityHashCode(this)) {
+            if (awaited != null && awaited.getIdentityHashCode() == System.identityHashCode(monitor)) {
                 return true;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -98,6 +105,10 @@ final class LastShutdownHook extends Thread {
             }
         }
         return true;
+    }
+
+    static long deadline(Duration wait) {
+        return MonotonicClock.system().nanos() + wait.toNanos();
     }
 
     private static Duration remaining(long end) {
