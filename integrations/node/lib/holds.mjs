@@ -21,14 +21,26 @@ const validHolds = () => (holds.getStore() ?? []).filter((hold) => hold.valid())
 export const ownHolds = (lock) => validHolds().filter((hold) => hold.lock === lock);
 
 /**
+ * The holds of leases that are not in a block. Nothing shows which async flow they belong to.
+ * @type {Set<Hold>}
+ */
+export const looseHolds = new Set();
+
+/**
  * @template T
  * @param {Hold} hold
  * @param {() => T} work
  */
-export const runInside = (hold, work) => holds.run([...validHolds(), hold], work);
+export function runInside(hold, work) {
+  looseHolds.delete(hold);
+  return holds.run([...validHolds(), hold], work);
+}
 
 /**
  * Puts the rest of the calling async flow inside a hold.
  * @param {Hold} hold
  */
-export const continueInside = (hold) => holds.enterWith([...validHolds(), hold]);
+export function continueInside(hold) {
+  looseHolds.delete(hold);
+  holds.enterWith([...validHolds(), hold]);
+}

@@ -6,7 +6,7 @@ import { milliseconds } from "./arguments.mjs";
 import { CLEANUP_TIMEOUT, linked, now, random, register, REQUEST_TIMEOUT, RESPONSE_GRACE, sleep, within } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
 import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
-import { continueInside, ownHolds, PATIENCE, runInside } from "./holds.mjs";
+import { continueInside, looseHolds, ownHolds, PATIENCE, runInside } from "./holds.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
@@ -171,6 +171,7 @@ export class Lease {
     if (this.#outcome !== undefined) return false;
     this.#outcome = reason;
     untrackLease(this.#atExit);
+    looseHolds.delete(this.#hold);
     this.#context.resources.delete(this.#close);
     const message = `${this.name} is no longer held: ${reason || "it was released"}`;
     this.#ended.abort(new LeaseLostError(message, 0, reason ? "lost" : "released"));
@@ -244,6 +245,7 @@ export class Lease {
         if (this.#valid()) {
           this.token = BigInt(grant.token);
           this.#context.resources.add(this.#close);
+          looseHolds.add(this.#hold);
           return true;
         }
       } catch (e) {
@@ -288,6 +290,7 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
   const end = start + milliseconds("the timeout", wait);
   const lock = `${context.cluster.address} ${path}${context.scopePrefix}${name}`;
   const own = ownHolds(lock);
+  const loose = [...looseHolds].filter((hold) => hold.lock === lock);
   return context.cancellable(callerSignal, async (signal) => {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
@@ -297,8 +300,13 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       const lease = new Kind(context, name, response.lease, sent, request.binding, lock);
       if (response.warning) context.log("warn", `waiting for ${name}: ${response.warning}`);
       const deadlock = linked(signal);
-      const check = () => own.some((hold) => hold.valid()) && deadlock.controller.abort(selfDeadlock(name));
-      const timer = own.length ? setTimeout(check, PATIENCE) : undefined;
+      const check = () => {
+        if (own.some((hold) => hold.valid())) deadlock.controller.abort(selfDeadlock(name));
+        else if (loose.some((hold) => looseHolds.has(hold))) {
+          context.log("warn", `still waiting for ${name}, which this process holds; locks are not reentrant`);
+        }
+      };
+      const timer = own.length || loose.length ? setTimeout(check, PATIENCE) : undefined;
       let granted;
       try {
         granted = await lease[AWAIT_GRANT](path, options, end, deadlock.signal);

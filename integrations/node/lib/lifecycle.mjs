@@ -29,6 +29,7 @@ const TERMINATION_SIGNALS = process.pid === 1 ? [] : ["SIGINT", "SIGTERM"]; // P
 let uncaught = { time: -Infinity, failure: "" };
 let observing = false;
 let killedByPrimary = false;
+let releasedAtExit = [];
 
 /** Whether this is a cluster worker that is stopped by worker.disconnect() or worker.kill(). */
 export const isRecycled = () => killedByPrimary || Boolean(processCluster.worker?.exitedAfterDisconnect);
@@ -52,24 +53,26 @@ export function exitFailure(code = process.exitCode) {
   return CLEAN_EXIT_CODES.includes(Number(code ?? 0)) ? "" : `the process exited with status ${code}`;
 }
 
-/** Whether a worker thread or a child process could continue the guarded work while this thread releases its locks. */
+/** Whether a worker thread, a child process or a file operation could continue while this thread releases its locks. */
 function mayStillWork() {
-  if (!isMainThread || process.getActiveResourcesInfo().includes("ProcessWrap")) return true;
+  if (!isMainThread || process.getActiveResourcesInfo().some((name) => name.startsWith("FSReq"))) return true;
   const report = /** @type {NodeJS.ProcessReport & {excludeNetwork: boolean}} */ (process.report);
   const { excludeNetwork } = report;
   report.excludeNetwork = true; // otherwise it resolves host names
-  const { workers } = /** @type {{workers: unknown[]}} */ (report.getReport());
+  const { workers, libuv } = /** @type {{workers: unknown[], libuv: {type: string, is_active: boolean}[]}} */ (report.getReport());
   report.excludeNetwork = excludeNetwork;
-  return workers.length > 0;
+  return workers.length > 0 || libuv.some((handle) => handle.type === "process" && handle.is_active);
 }
+
+const releasableLeases = () => (openLeases.size && !mayStillWork() ? [...openLeases] : []);
 
 /**
  * Blocks, because the event loop does not run again once the process is exiting.
+ * @param {{leaveRequests: (failure: string) => unknown[]}[]} leaving
  * @param {string} failure
  */
-function leaveNow(failure) {
-  const leases = openLeases.size && !mayStillWork() ? openLeases : [];
-  const requests = [...openSubscriptions, ...leases].flatMap((each) => each.leaveRequests(failure));
+function leaveNow(leaving, failure = "") {
+  const requests = leaving.flatMap((each) => each.leaveRequests(failure));
   if (!requests.length) return;
   const done = new Int32Array(new SharedArrayBuffer(4));
   try {
@@ -82,7 +85,20 @@ function leaveNow(failure) {
 
 /** @param {number} code */
 function onExit(code) {
-  leaveNow(exitFailure(code));
+  releasedAtExit = releasableLeases(); // first, because the report starts a worker thread
+  leaveNow([...openSubscriptions], exitFailure(code));
+}
+
+/** Wraps process.emit, because the application's exit listeners can still work under its locks. */
+function observeExitEvent() {
+  /** @type {import("node:events").EventEmitter} */
+  const emitter = process;
+  const emit = emitter.emit;
+  emitter.emit = function (event, ...values) {
+    const result = emit.call(this, event, ...values);
+    if (event === "exit") leaveNow(releasedAtExit);
+    return result;
+  };
 }
 
 /**
@@ -121,7 +137,7 @@ function observeKill() {
     const name = TERMINATION_SIGNALS.find((each) => sent === each || sent === constants.signals[each]);
     if (name && Number(pid) === process.pid && process.rawListeners(name).every((each) => each === onTermination)) {
       process.off(name, onTermination);
-      leaveNow(exitFailure(0));
+      leaveNow([...openSubscriptions, ...releasableLeases()], exitFailure(0));
     }
     return kill.call(process, pid, signal);
   };
@@ -132,6 +148,7 @@ function observeExit() {
   if (observing) return;
   observing = true;
   observeKill();
+  observeExitEvent();
   process.on("beforeExit", releaseAll).on("exit", onExit).on("uncaughtExceptionMonitor", onUncaught);
   listenForTermination();
 }

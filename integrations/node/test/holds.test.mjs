@@ -1,10 +1,10 @@
 // Tests acquisitions inside one's own hold.
 import assert from "node:assert/strict";
-import { LONG, scenario } from "./support.mjs";
+import { LONG, scenario, until } from "./support.mjs";
 
 const fails = (nested) => assert.rejects(nested, { kind: "self-deadlock" });
 
-scenario("a wait fails only inside the caller's own hold", async ({ name, client, connect, queued }) => {
+scenario("a wait fails only inside the caller's own hold", async ({ name, client, connect, queued, logged }) => {
   const [inside, using] = [Promise.withResolvers(), Promise.withResolvers()];
   const timeout = LONG;
   const nested = [
@@ -18,6 +18,13 @@ scenario("a wait fails only inside the caller's own hold", async ({ name, client
       using.resolve();
       await inside.promise;
       await fails(client.lock(lease.name).acquire({ timeout }));
+    })(),
+    (async () => {
+      const plain = await client.lock(name + "-plain").acquire();
+      const next = client.withLock(plain.name, () => {});
+      await until(() => logged.some((line) => line.includes(`${plain.name}, which this process holds`)));
+      await plain.release();
+      await next;
     })(),
     client.election(name).lead(() => fails(client.election(name).campaign({ timeout }))),
   ];

@@ -74,11 +74,14 @@ scenario("the exit releases a lock, unless its work can continue", async ({ name
     ["", true],
     ["process.on('SIGTERM', () => process.exit())", true],
     ["(await import('node:child_process')).spawn('cat')", false],
+    ["(await import('node:child_process')).spawn('cat').unref()", false],
+    ["process.on('SIGTERM', () => { stat('.', Date); process.exit() })", false],
+    ["process.on('SIGTERM', () => process.exit()).on('exit', () => process.kill(process.pid, 'SIGKILL'))", false],
     ["await once(new Worker('setInterval(Date, 99)', { eval: true, execArgv: [] }), 'online')", false],
   ].entries()) {
     const requests = [];
     const url = await proxy((request) => void requests.push(request));
-    const setup = "import { once } from 'node:events'; import { Worker } from 'node:worker_threads'";
+    const setup = "import { stat } from 'node:fs'; import { once } from 'node:events'; import { Worker } from 'node:worker_threads'";
     const hold = `await client.lock("${name}-${index}").acquire(); setInterval(Date, 99); ${code}`;
     await runInstance(name, "worker", hold, "SIGTERM", { setup, url });
     assert.equal(requests.some((request) => request.startsWith("DELETE")), released, code);
