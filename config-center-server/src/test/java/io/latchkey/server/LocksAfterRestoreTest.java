@@ -94,6 +94,7 @@ class LocksAfterRestoreTest {
             Map<String, Callable<Object>> recipes = Map.of(
                     "lock", () -> client.lock("a").acquire(),
                     "reader", () -> client.readWriteLock("b").readLock().acquire(),
+                    "multi-lock", () -> client.all("e", "f").acquire(),
                     "semaphore", () -> client.semaphore("c", 3).acquire(),
                     "election", () -> Waiting.get(client.election("d").campaign()),
                     "Curator mutex", () -> new InterProcessMutex(curator, "/mutex").acquire(1, TimeUnit.MINUTES),
@@ -153,6 +154,8 @@ class LocksAfterRestoreTest {
         try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.lock.PauseLogger"));
                 LockClient client = LockClient.connect(address())) {
             assertThat(client.lock("b").tryAcquire()).isEmpty();
+            assertThat(client.all("c", "d").tryAcquire()).isEmpty();
+            assertThat(client.semaphore("e", 3).tryAcquire()).isEmpty();
             CompletableFuture<?> waiting = client.election("a").campaign().toCompletableFuture();
             EmbeddedNodes.until(
                     "the client logs why it waits",
