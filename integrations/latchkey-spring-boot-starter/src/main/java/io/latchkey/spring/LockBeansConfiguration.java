@@ -8,6 +8,7 @@ import io.latchkey.spring.internal.connection.LockClientSource;
 import io.latchkey.spring.internal.connection.LockClients;
 import io.latchkey.spring.internal.connection.LockTracing;
 import io.latchkey.spring.internal.election.AsyncJobTracker;
+import io.latchkey.spring.internal.election.ElectedListenerFactory;
 import io.latchkey.spring.internal.election.ElectionLifecycle;
 import io.latchkey.spring.internal.election.ElectionTerms;
 import io.latchkey.spring.internal.election.RunningJobs;
@@ -104,6 +105,12 @@ class LockBeansConfiguration {
                 Binder.get(environment)
                         .bind("latchkey.elections", String[].class)
                         .isBound());
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ElectedListenerFactory latchkeyElectedListenerFactory() {
+        return new ElectedListenerFactory();
     }
 
     @Bean

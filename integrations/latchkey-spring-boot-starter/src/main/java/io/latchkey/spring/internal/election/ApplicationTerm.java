@@ -71,7 +71,7 @@ final class ApplicationTerm implements Leadership {
             return isValid() ? invocation.proceed() : null;
         } catch (Throwable e) {
             if (isValid() || !isCausedByInterrupt(e)) {
-                failed.countDown();
+                fail();
                 throw e;
             }
             LOG.debug("A listener was interrupted because term {} ended", epoch(), RedactedException.of(e));
@@ -83,7 +83,12 @@ final class ApplicationTerm implements Leadership {
         }
     }
 
-    /** Blocks until a listener throws. */
+    /** Ends the term because the work of a listener has failed. */
+    void fail() {
+        failed.countDown();
+    }
+
+    /** Blocks until a listener fails. */
     void awaitFailure() throws InterruptedException {
         failed.await();
     }

@@ -78,7 +78,7 @@ final class Candidacy implements LeadershipListener {
             Thread.currentThread().interrupt();
             return;
         }
-        throw new IllegalStateException("an Elected listener threw an exception, which is logged separately");
+        throw new IllegalStateException("an Elected listener failed, which is logged separately");
     }
 
     private void runListener(ApplicationTerm current, Runnable delivery) {

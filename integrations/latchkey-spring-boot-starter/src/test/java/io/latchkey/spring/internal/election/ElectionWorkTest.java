@@ -37,6 +37,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import reactor.core.publisher.Mono;
 
 /** No successor leads while a listener or a job of the previous leader is running. */
 class ElectionWorkTest {
@@ -199,6 +200,43 @@ class ElectionWorkTest {
             LockFixture.get(context.getBean(FailingOnce.class).thirdTerm());
             assertThat(LockFixture.get(locks.other.election("scheduler").current()))
                     .isPresent();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class FailingResults {
+        private final AtomicInteger futures = new AtomicInteger();
+        private final AtomicInteger monos = new AtomicInteger();
+        private final CompletableFuture<Void> failure = new CompletableFuture<>();
+        private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        private final CompletableFuture<Void> thirdTerm = new CompletableFuture<>();
+
+        /** Fails in the first term, once the endless work has started. */
+        @EventListener
+        CompletableFuture<Void> future(Elected term) {
+            return futures.incrementAndGet() == 1 ? failure : new CompletableFuture<>();
+        }
+
+        @EventListener(Elected.class)
+        Mono<Void> mono() {
+            return switch (monos.incrementAndGet()) {
+                case 1 ->
+                    Mono.create(sink -> {
+                        sink.onCancel(() -> cancelled.complete(null));
+                        failure.completeExceptionally(new IllegalStateException(Listeners.FAILURE));
+                    });
+                case 2 -> Mono.error(new IllegalStateException(Listeners.FAILURE));
+                default -> Mono.fromRunnable(() -> thirdTerm.complete(null));
+            };
+        }
+    }
+
+    @Test
+    void a_failed_result_ends_the_term_which_cancels_reactive_results() throws Exception {
+        try (var context = locks.context(CANDIDATE, FailingResults.class)) {
+            FailingResults results = context.getBean(FailingResults.class);
+            LockFixture.get(results.cancelled);
+            LockFixture.get(results.thirdTerm);
         }
     }
 
