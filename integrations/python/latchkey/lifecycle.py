@@ -86,8 +86,11 @@ def _failure_at_close() -> Optional[str]:
 
 def _has_children() -> bool:
     try:
-        os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)
-    except (ChildProcessError, AttributeError):  # not every platform has this function
+        if hasattr(os, "waitid"):
+            os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)
+        else:  # macOS before Python 3.13
+            os.waitpid(-1, os.WNOHANG)
+    except (ChildProcessError, AttributeError):  # Windows cannot tell
         return False
     return True
 

@@ -91,10 +91,18 @@ def terminate(number):
         work = """
 def work():
     with client.lock(sys.argv[1]):
-        print(flush=True)
-        while True: os.write(2, b".")
+        write()
+def write(*_):
+    print(flush=True)
+    while True: os.write(2, b".")
+def listen():
+    with client.lock(sys.argv[1]):
+        start().on_change(write)
+        client.publish(sys.argv[1] + "/key", "2")
+        threading.Event().wait()
 """
-        for start in ("work()", "threading.Thread(target=work).start()"):
+        self.publish("key", "1")
+        for start in ("work()", "threading.Thread(target=work).start()", "listen()"):
             with self.subTest(start), tempfile.TemporaryFile() as output:
                 lengths = []
 
@@ -113,9 +121,10 @@ def work():
                 self.assertEqual(set(lengths), {os.fstat(output.fileno()).st_size})
 
     def test_a_lock_is_left_to_expire_if_a_child_process_outlives_its_holder(self):
-        hold = "client.lock(sys.argv[1]).acquire()"
-        self.run_all({"parent": hold + "; child = os.popen('cat', 'w'); signal.raise_signal(signal.SIGTERM)"})
-        self.assertEqual(self.queue_length(), 1)
+        hold = "client.lock(sys.argv[1], shared=True).acquire()"
+        program = hold + "; child = os.popen('cat', 'w'); signal.raise_signal(signal.SIGTERM)"
+        self.run_all({"parent": program, "without-waitid": "vars(os).pop('waitid', None); " + program})
+        self.assertEqual(self.queue_length(), 2)
 
     def test_only_a_worker_that_its_pool_ends_is_recycled(self):
         pool = "p = multiprocessing.get_context('fork').Pool(1, maxtasksperchild=1); p.apply_async(task); p.apply(int)"
