@@ -15,16 +15,47 @@ const holds = new AsyncLocalStorage();
 const validHolds = () => (holds.getStore() ?? []).filter((hold) => hold.valid());
 
 /**
- * Returns the holds of a lock that the calling async flow is inside.
- * @param {string} lock
- */
-export const ownHolds = (lock) => validHolds().filter((hold) => hold.lock === lock);
-
-/**
- * The holds of leases that are not in a block. Nothing shows which async flow they belong to.
+ * The holds of leases that are not in a block. They belong to the async flow that requested them.
  * @type {Set<Hold>}
  */
 export const looseHolds = new Set();
+
+/** @typedef {{earlier?: Request, waiting: boolean, hold?: Hold}} Request */
+
+/** @type {AsyncLocalStorage<Request>} */
+const requests = new AsyncLocalStorage();
+
+/** @param {Request} [request] */
+function skipEnded(request) {
+  while (request && !request.waiting && !(request.hold && looseHolds.has(request.hold))) request = request.earlier;
+  return request;
+}
+
+/** Adds a request to the calling async flow, which can be done only before the caller awaits it. */
+export function startRequest() {
+  const earlier = skipEnded(requests.getStore());
+  if (earlier) earlier.earlier = skipEnded(earlier.earlier);
+  /** @type {Request} */
+  const request = { earlier, waiting: true };
+  requests.enterWith(request);
+  return request;
+}
+
+/**
+ * Returns the holds of a lock that the calling async flow is inside.
+ * @param {string} lock
+ * @returns {Hold[]}
+ */
+export function ownHolds(lock) {
+  const own = validHolds().filter((hold) => hold.lock === lock);
+  if (looseHolds.values().some((hold) => hold.lock === lock)) {
+    for (let request = requests.getStore(); request; request = request.earlier) {
+      const { hold } = request;
+      if (hold?.lock === lock) own.push({ lock, valid: () => looseHolds.has(hold) });
+    }
+  }
+  return own;
+}
 
 /**
  * @template T

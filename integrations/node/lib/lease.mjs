@@ -6,7 +6,7 @@ import { milliseconds } from "./arguments.mjs";
 import { CLEANUP_TIMEOUT, linked, now, random, register, REQUEST_TIMEOUT, RESPONSE_GRACE, sleep, within } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
 import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
-import { continueInside, looseHolds, ownHolds, PATIENCE, runInside } from "./holds.mjs";
+import { continueInside, looseHolds, ownHolds, PATIENCE, runInside, startRequest } from "./holds.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
@@ -225,7 +225,7 @@ export class Lease {
   }
 
   /** Resolves to whether the lock was granted by `end`, or to null if the session expired first. */
-  async [AWAIT_GRANT](path, options, end, signal) {
+  async [AWAIT_GRANT](path, options, end, signal, requested) {
     const stop = AbortSignal.any([signal, this.#ended.signal]);
     const { cluster, owner } = this.#context;
     const attempt = randomUUID(); // names the queue entry
@@ -246,6 +246,7 @@ export class Lease {
           this.token = BigInt(grant.token);
           this.#context.resources.add(this.#close);
           looseHolds.add(this.#hold);
+          requested.hold = this.#hold;
           return true;
         }
       } catch (e) {
@@ -290,8 +291,8 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
   const end = start + milliseconds("the timeout", wait);
   const lock = `${context.cluster.address} ${path}${context.scopePrefix}${name}`;
   const own = ownHolds(lock);
-  const loose = [...looseHolds].filter((hold) => hold.lock === lock);
-  return context.cancellable(callerSignal, async (signal) => {
+  const requested = startRequest();
+  const result = context.cancellable(callerSignal, async (signal) => {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
       const until = Math.min(now() + context.retryTimeout, Math.max(end, start + OPEN_TIME_MIN));
@@ -302,14 +303,11 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       const deadlock = linked(signal);
       const check = () => {
         if (own.some((hold) => hold.valid())) deadlock.controller.abort(selfDeadlock(name));
-        else if (loose.some((hold) => looseHolds.has(hold))) {
-          context.log("warn", `still waiting for ${name}, which this process holds; locks are not reentrant`);
-        }
       };
-      const timer = own.length || loose.length ? setTimeout(check, PATIENCE) : undefined;
+      const timer = own.length ? setTimeout(check, PATIENCE) : undefined;
       let granted;
       try {
-        granted = await lease[AWAIT_GRANT](path, options, end, deadlock.signal);
+        granted = await lease[AWAIT_GRANT](path, options, end, deadlock.signal, requested);
       } finally {
         clearTimeout(timer);
         if (!granted) await lease[ABANDON](options.minHoldMs > 0);
@@ -318,4 +316,5 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       if (now() >= end) throw new UnavailableError("the session expired: " + lease.signal.reason.message);
     }
   });
+  return result.finally(() => (requested.waiting = false));
 }
