@@ -22,6 +22,10 @@ public final class TolerantClients {
         return LockClient.connect(options(servers).build());
     }
 
+    public static LockClient lockClient(String servers, String user, String password) {
+        return LockClient.connect(options(servers).credentials(user, password).build());
+    }
+
     static ConfigClient configClient(String servers) {
         return ConfigClient.connect(options(servers).build());
     }

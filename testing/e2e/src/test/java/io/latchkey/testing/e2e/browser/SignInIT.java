@@ -207,7 +207,7 @@ class SignInIT extends BrowserTestBase {
     @Test
     void locks_page_shows_the_latest_holds_of_the_users_scope() throws Exception {
         putUser("sue", PASSWORD, "scope:prod");
-        try (LockClient client = TolerantClients.lockClient(cluster.server(1))) {
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1), "ann", PASSWORD)) {
             client.lock("test/report").acquire().close();
             openAs("sue", PASSWORD, "locks");
             browser.see(".empty #lock-snippet");
