@@ -105,7 +105,8 @@ class LockCommandsIT {
                     holder.terminate();
                 }
                 assertThat(holder.awaitExit()).isEqualTo(lost ? 7 : 143);
-                assertThat(all).noneMatch(ProcessHandle::isAlive);
+                // A zombie has no program, but is alive until the system reaps it.
+                assertThat(all).noneMatch(process -> process.info().command().isPresent());
             }
         }
     }
