@@ -148,7 +148,7 @@ class AccessCommandsIT {
                 .contains("revoked later", "latchkey server --data-dir " + dir + "/restored");
         assertThat(run(List.of("backup", dir + "/again.backup", "--data-dir", dir + "/restored")))
                 .startsWith("0 ")
-                .contains("as of transaction 0x1000100000001"); // epoch 65537
+                .contains("as of transaction 0x200000001"); // the epoch after the backup's
         assertThat(runAsAnn("backup", password)).startsWith("1 ").contains("is not a backup");
 
         Path directory = Files.createDirectory(dir.resolve("backups"));
