@@ -53,7 +53,9 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     private boolean busy;
     private boolean due;
     private boolean failing;
+    /** Whether the last write has been requested. Nobody would wait for a later one, which could replace a successor's file. */
     private boolean leaving;
+
     /** Completes when all writes so far have ended. They run in order, so that the last change wins. */
     private CompletableFuture<Void> writes = CompletableFuture.completedFuture(null);
 
@@ -88,7 +90,7 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     /** Writes the keys once the application has accepted them, or withdraws them if it has refused one since. */
     void review() {
         updateCheckpoint();
-        if (due && !busy && !store.isClosed() && canRead()) {
+        if (due && !busy && !leaving && !store.isClosed() && canRead()) {
             write();
         }
     }
@@ -146,9 +148,9 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     /** Writes the last change without a pause. The client's close and the process's exit wait for it. */
     @Override
     public CompletableFuture<?> leave(@Nullable String failure) {
+        leaving = true;
         updateCheckpoint();
         if (due && canRead() && (!grayCheckpoint || store.state() == ConfigView.State.LIVE)) {
-            leaving = true;
             write();
         }
         return writes.thenRun(() -> core.onLoop(() -> core.shutdownNotifier().remove(this)));
