@@ -90,7 +90,7 @@ def _has_children() -> bool:
             os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOHANG | os.WNOWAIT)
         else:  # macOS before Python 3.13
             os.waitpid(-1, os.WNOHANG)
-    except (ChildProcessError, AttributeError):  # Windows cannot tell
+    except (ChildProcessError, AttributeError):  # unknown on Windows
         return False
     return True
 

@@ -3519,7 +3519,7 @@ paths:
       x-permission: authenticated
       summary: Check a permission and report the deciding rule
       parameters:
-        - {name: who, in: query, description: "A user name or token ID. Defaults to the caller, for whom a read also considers the ACLs of keys", schema: {type: string}}
+        - {name: who, in: query, description: "A user name or token ID. Defaults to the caller. The caller's own reads also consider the ACLs of keys", schema: {type: string}}
         - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer, backup]}, description: The action to check}
         - {name: target, in: query, required: true, description: "For example `orders/pool.max`, `lock:orders/17`, `election:scheduler`, `path:/app` or `server`", schema: {type: string}}
       responses:

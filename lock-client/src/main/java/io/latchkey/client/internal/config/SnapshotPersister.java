@@ -53,7 +53,7 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     private boolean busy;
     private boolean due;
     private boolean failing;
-    /** Whether the last write has been requested. Nobody would wait for a later one, which could replace a successor's file. */
+    /** Whether the final write was requested. Closing does not wait for a later one. */
     private boolean leaving;
 
     /** Completes when all writes so far have ended. They run in order, so that the last change wins. */

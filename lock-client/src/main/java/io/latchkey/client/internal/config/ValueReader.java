@@ -74,7 +74,7 @@ final class ValueReader {
                 .map(value -> value.entry(view.prefix() + "/" + key));
     }
 
-    /** A binary value is not refused here, because the caller may go on to read its bytes. */
+    /** A binary value is not refused here, because the caller may read its bytes next. */
     private @Nullable StoredValue lookUpText(String key, KeyReads.Kind kind) {
         StoredValue value = lookUp(key, kind);
         if (value != null

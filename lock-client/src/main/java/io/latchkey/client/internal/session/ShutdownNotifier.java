@@ -57,7 +57,7 @@ public final class ShutdownNotifier {
     }
 
     /**
-     * Makes the session end with the process, instead of a session timeout later. Only the operating system can tell when
+     * Makes the session end with the process, instead of a session timeout later. Only the operating system can detect when
      * the last thread has stopped: it closes the connection. A proxy can close it too, so the server accepts that as
      * evidence only once the application's shutdown hooks have returned. Thread-safe.
      *
