@@ -21,7 +21,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -122,6 +124,31 @@ class LocksAfterRestoreTest {
                     .as("the pause is not a lost lock")
                     .contains("HELD")
                     .doesNotContain("SESSION_EXPIRED");
+        }
+    }
+
+    @Test
+    void new_leader_continues_the_pause() throws Exception {
+        Map<Setting<?>, String> restore = Map.of(
+                Settings.CLIENT_MAX_SESSION_TIMEOUT_MS, "3600000", Settings.BOOTSTRAP_BACKUP_FILE, backup.toString());
+        try (EmbeddedNodes cluster = EmbeddedNodes.three()) {
+            List<CompletableFuture<?>> starts = new ArrayList<>();
+            for (int id = 1; id <= 3; id++) {
+                starts.add(cluster.deploy(id, cluster.config(id, dir.resolve("data" + id), restore)));
+            }
+            for (CompletableFuture<?> start : starts) {
+                Waiting.get(start);
+            }
+            cluster.awaitAll();
+            int first = cluster.leader();
+            cluster.stop(first);
+            cluster.awaitAll();
+
+            int second = cluster.leader();
+            assertThat(cluster.cluster(second).encode()).contains(PauseEntry.REASON, "3600 s");
+            try (LockClient client = LockClient.connect("127.0.0.1:" + cluster.clientPort(second))) {
+                assertThat(client.lock("a").tryAcquire()).isEmpty();
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.protocol.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -192,6 +193,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
             case SESSION_EXPIRED -> failDisconnected("the session expired while waiting");
             case UNAVAILABLE -> failDisconnected("timed out waiting for a connection");
             case CLOSED -> fail("the client has been closed");
+            case NODE_EXISTS -> fail(EntryName.MIXED_RECIPES);
             default -> fail(new LockUnavailableException(what + ": " + code.description(), null, code.rejection()));
         }
     }

@@ -319,8 +319,6 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     void fail(ResultCode code) {
         if (code == ResultCode.NO_NODE) {
             fail("the parent znode of " + path.root() + " does not exist");
-        } else if (code == ResultCode.NODE_EXISTS) {
-            fail(EntryName.MIXED_RECIPES);
         } else {
             super.fail(code);
         }
