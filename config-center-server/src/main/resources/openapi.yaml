@@ -255,6 +255,7 @@ paths:
           in: query
           description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
           description: The deletions. Roll back to the preceding version to restore a key
@@ -1924,15 +1925,21 @@ paths:
       summary: List the connected instances that subscribe over HTTP, which have no session
       parameters:
         - $ref: "#/components/parameters/Consistency"
+        - name: limit
+          in: query
+          description: Maximum number of results
+          schema: {type: integer, minimum: 1, maximum: 10000, default: 10000}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
-          description: The first 10,000 instances with a subscription that the caller can read
+          description: The instances with a subscription that the caller can read
           content:
             application/json:
               schema:
                 type: object
                 required: [total, instances]
                 properties:
+                  next: {$ref: "#/components/schemas/Next"}
                   total: {type: integer}
                   instances:
                     type: array
@@ -1963,10 +1970,7 @@ paths:
           required: true
           description: Space-separated search terms
           schema: {type: string, minLength: 1, maxLength: 500}
-        - name: after
-          in: query
-          description: The `next` value of the previous response
-          schema: {type: string}
+        - $ref: "#/components/parameters/After"
         - name: limit
           in: query
           description: Maximum number of results
@@ -2352,9 +2356,14 @@ paths:
       tags: [cluster]
       operationId: listSessions
       x-permission: read server
-      summary: List up to 1000 client sessions
+      summary: List client sessions
       parameters:
         - $ref: "#/components/parameters/Consistency"
+        - name: limit
+          in: query
+          description: Maximum number of results
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
           description: The sessions
@@ -2512,6 +2521,7 @@ paths:
           in: query
           description: Maximum number of instances per service. Fewer are returned once the response reaches about 2 MB
           schema: {type: integer, minimum: 0, maximum: 1000, default: 100}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
           description: The services, sorted by name
@@ -3005,9 +3015,14 @@ paths:
           in: query
           description: Znode path
           schema: {type: string, default: "/"}
+        - name: limit
+          in: query
+          description: Maximum number of children
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
-          description: The znode, with at most 1000 of its children
+          description: The znode, with a page of its children in lexicographic order
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Znode"}
@@ -3767,6 +3782,11 @@ components:
         The key in `http.adminKeyFile`, or by default in `admin.key` in the server's data directory. With
         `http.adminKeyRequired: false`, these operations do not require the key
   parameters:
+    After:
+      name: after
+      in: query
+      description: The `next` value of the previous page
+      schema: {type: string}
     Window:
       name: window
       in: query
@@ -4290,10 +4310,12 @@ components:
         next:
           type: string
           description: The `after` value for the next page. Absent on the last page
+    Next: {type: string, description: The `after` value for the next page. Absent on the last page}
     DeletedKeys:
       type: object
       required: [keys]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         keys:
           type: array
           items: {$ref: "#/components/schemas/Change"}
@@ -4816,6 +4838,7 @@ components:
       type: object
       required: [zxid, entries]
       properties:
+        allReadable: {type: boolean, description: "In a listing of the namespace, false if permissions or ACLs may hide keys from the caller"}
         zxid: {$ref: "#/components/schemas/Zxid", description: The last transaction reflected in the response}
         entries:
           type: array
@@ -5261,6 +5284,7 @@ components:
       type: object
       required: [total, sessions]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         total: {type: integer}
         sessions:
           type: array
@@ -5368,6 +5392,7 @@ components:
       type: object
       required: [total, complete, nowMs, services]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         total: {type: integer, description: Total number of matching services}
         complete: {type: boolean, description: False if there are too many znodes to inspect all of them}
         nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time, for computing ages"}
@@ -5543,6 +5568,7 @@ components:
       type: object
       required: [path, kind, children, stat, data]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         path: {type: string}
         kind: {type: string, enum: [PERSISTENT, EPHEMERAL, CONTAINER]}
         below: {type: integer, description: "Number of descendants, counted up to 10000"}

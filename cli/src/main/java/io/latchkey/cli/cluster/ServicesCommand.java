@@ -42,20 +42,21 @@ public final class ServicesCommand extends ApiCommand {
             paramLabel = "N",
             defaultValue = "1000",
             description =
-                    "Maximum number of services or, with NAME, of instances per service (each path is one service), from 1 to 1000. Default: ${DEFAULT-VALUE}.")
+                    "Maximum number of services or, with NAME, of instances per service (each path is one service; at most 1000). Default: ${DEFAULT-VALUE}.")
     private int limit = LIMIT_MAX;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (limit < 1 || limit > LIMIT_MAX) {
-            throw usageError("--limit must be between 1 and 1000, but is " + limit);
+        if (limit < 1) {
+            throw usageError("--limit must be positive, but is " + limit);
+        } else if (name != null && limit > LIMIT_MAX) {
+            throw usageError("with NAME, --limit must be between 1 and 1000, but is " + limit);
         } else if (name != null && !search.isEmpty()) {
             throw usageError("NAME and --search are mutually exclusive");
         }
-        JsonNode response = client().get(
-                        name == null
-                                ? "/services?instances=0&limit=" + limit + "&q=" + KeyName.encode(search)
-                                : "/services?instances=" + limit + "&name=" + KeyName.encode(name));
+        JsonNode response = name == null
+                ? client().getUpTo(limit, "/services?instances=0&q=" + KeyName.encode(search), "services")
+                : client().get("/services?instances=" + limit + "&name=" + KeyName.encode(name));
         CommandResult result = name == null ? services(response) : instances(response);
         return response.path("complete").asBoolean()
                 ? result
@@ -77,7 +78,7 @@ public final class ServicesCommand extends ApiCommand {
                 new CommandResult(response, table),
                 services.size(),
                 response.path("total").asInt(),
-                "services");
+                "services; raise --limit to see the others");
     }
 
     private CommandResult instances(JsonNode response) {

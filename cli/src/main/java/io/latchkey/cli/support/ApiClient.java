@@ -1,6 +1,7 @@
 package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiCall.Kind;
@@ -110,6 +111,29 @@ public final class ApiClient {
     /** Returns the JSON at a path under the API root. */
     public JsonNode get(String path) throws InterruptedException {
         return send("GET", path, Map.of(), null);
+    }
+
+    /** Returns a paged list: the first page, with the elements of all pages in {@code field}. */
+    public JsonNode getAll(String path, String field) throws InterruptedException {
+        return getUpTo(Integer.MAX_VALUE, path, field);
+    }
+
+    /** Like {@link #getAll}, but stops at a number of elements. The result has {@code more} set if others may follow. */
+    public JsonNode getUpTo(int max, String path, String field) throws InterruptedException {
+        ObjectNode all = (ObjectNode) get(path);
+        ArrayNode elements = all.withArrayProperty(field);
+        JsonNode next = all.remove("next");
+        while (next != null && elements.size() < max) {
+            JsonNode page = get(path + (path.contains("?") ? "&" : "?") + "after=" + KeyName.encode(next.asText()));
+            page.path(field).forEach(elements::add);
+            next = page.get("next");
+        }
+        if (next != null || elements.size() > max) {
+            all.put("more", true)
+                    .putArray(field)
+                    .addAll(elements.valueStream().limit(max).toList());
+        }
+        return all;
     }
 
     /** Sends a JSON body: a node, a map, or null for none. */

@@ -44,10 +44,16 @@ public final class ServiceScan {
      * @param services the first services, sorted by name
      * @param total the number of matching services
      * @param complete false if the tree was too large to examine, so that services or instances may be missing
+     * @param next the position of the last service, or null if no more follow
      */
-    public record Result(List<Service> services, int total, boolean complete) {}
+    public record Result(
+            List<Service> services,
+            int total,
+            boolean complete,
+            @Nullable String next) {}
 
-    private record Candidate(String name, RegistryLayout layout, String path) {}
+    /** @param position sorts by name, and identifies the service in a cursor */
+    private record Candidate(String name, RegistryLayout layout, String path, String position) {}
 
     /** @param readable tests whether the caller may read a znode; other registrations are not counted */
     public ServiceScan(DataTree tree, Predicate<String> readable) {
@@ -55,32 +61,37 @@ public final class ServiceScan {
         this.readable = readable;
     }
 
-    /** Lists the services with a matching name. */
-    public Result list(Predicate<String> names, int servicesMax, int instancesMax) {
+    /** Lists the services with a matching name that follow a position, which is empty for the first page. */
+    public Result list(Predicate<String> names, String after, int servicesMax, int instancesMax) {
         List<Candidate> candidates = new ArrayList<>();
         for (String path : parents()) {
             for (RegistryLayout layout : RegistryLayout.values()) {
                 String name = layout.serviceName(path);
                 if (name != null && names.test(name)) {
-                    candidates.add(new Candidate(name, layout, path));
+                    candidates.add(new Candidate(name, layout, path, name + " " + path + " " + layout));
                 }
             }
         }
-        candidates.sort(Comparator.comparing(Candidate::name).thenComparing(Candidate::path));
+        candidates.sort(Comparator.comparing(Candidate::position));
         List<Service> services = new ArrayList<>();
         int total = 0;
+        String last = after;
+        boolean more = false;
         for (Candidate candidate : candidates) {
-            boolean listed = services.size() < servicesMax && resultChars < 2 * RESULT_CHARS_MAX;
+            boolean follows = candidate.position().compareTo(after) > 0;
+            boolean listed = follows && services.size() < servicesMax && resultChars < 2 * RESULT_CHARS_MAX;
             Service service = read(candidate, listed ? instancesMax : 0);
             if (service != null) {
                 total++;
+                more |= follows && !listed;
                 if (listed) {
                     services.add(service);
+                    last = candidate.position();
                     resultChars += service.name().length() + service.path().length();
                 }
             }
         }
-        return new Result(List.copyOf(services), total, !truncated);
+        return new Result(List.copyOf(services), total, !truncated, more ? last : null);
     }
 
     /** Returns the znodes whose children may be registrations. */

@@ -132,7 +132,7 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
             assertThat(get(path).body()).as(path).doesNotContain(SECRET, "base64");
         }
         assertThat(get("namespaces/bank/keys").body()).contains("open").doesNotContain("pin");
-        assertThat(get("namespaces/bank/values").body()).contains("public");
+        assertThat(get("namespaces/bank/values").body()).contains("public", "\"allReadable\":false");
         for (HttpResponse<String> write : List.of(
                 send(HttpMethod.PUT, "namespaces/bank/keys/pin", SECRET),
                 send(HttpMethod.PUT, "namespaces/bank/drafts/pin", "other"),

@@ -21,19 +21,14 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
     /** Returns the descriptions by key, including those of deleted keys. The namespace need not exist. */
     public Map<String, String> read() throws InterruptedException {
         Map<String, String> byKey = new TreeMap<>();
-        String after = "";
-        do {
-            JsonNode page = client.get(path() + (after.isEmpty() ? "" : "?after=" + KeyName.encode(after)));
-            for (JsonNode one : page.path("descriptions")) {
-                String key = one.path("key").asText();
-                if (key.startsWith(prefix.key())) {
-                    byKey.put(
-                            key.substring(prefix.key().length()),
-                            one.path("description").asText());
-                }
+        for (JsonNode one : client.getAll(path(), "descriptions").path("descriptions")) {
+            String key = one.path("key").asText();
+            if (key.startsWith(prefix.key())) {
+                byKey.put(
+                        key.substring(prefix.key().length()),
+                        one.path("description").asText());
             }
-            after = page.path("next").asText("");
-        } while (!after.isEmpty());
+        }
         return byKey;
     }
 

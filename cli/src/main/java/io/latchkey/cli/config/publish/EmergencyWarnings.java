@@ -49,7 +49,8 @@ record EmergencyWarnings(ApiClient client, ChangePlan plan, Consumer<String> not
             }
         }
         if (!added.isEmpty()) {
-            for (JsonNode deletion : get("/deleted?limit=" + DELETED_KEYS_MAX).path("keys")) {
+            String deleted = plan.to().namespaceApiPath() + "/deleted?limit=" + DELETED_KEYS_MAX;
+            for (JsonNode deletion : client.getAll(deleted, "keys").path("keys")) {
                 String key = deletion.path("key").asText();
                 if (added.contains(key)) {
                     byZxid.computeIfAbsent(deletion.path("zxid").asLong(), any -> new ArrayList<>())

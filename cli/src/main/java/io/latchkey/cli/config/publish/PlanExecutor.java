@@ -184,7 +184,7 @@ public final class PlanExecutor {
         List<String> keys = new ArrayList<>(plan.unchanged());
         plan.changes().forEach(step -> keys.add(step.key()));
         if (plan.prunes() && !plan.createsNamespace()) {
-            JsonNode deleted = publisher.client().get(plan.to().namespaceApiPath() + "/deleted");
+            JsonNode deleted = publisher.client().getAll(plan.to().namespaceApiPath() + "/deleted?limit=10000", "keys");
             deleted.path("keys")
                     .valueStream()
                     .map(entry -> entry.path("key").asText())

@@ -51,16 +51,11 @@ public final class LsCommand extends KeyCommand {
         ObjectNode all = ApiClient.object();
         ArrayNode found = all.putArray("keys");
         String page = wanted.namespaceApiPath() + (deleted ? "/deleted?limit=" + DELETED_MAX : "/keys?limit=" + PAGE);
-        String after = "";
-        do {
-            JsonNode answer = client().get(page + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
-            for (JsonNode key : answer.path("keys")) {
-                if (key.path("key").asText().startsWith(wanted.key())) {
-                    found.add(key);
-                }
+        for (JsonNode key : client().getAll(page, "keys").path("keys")) {
+            if (key.path("key").asText().startsWith(wanted.key())) {
+                found.add(key);
             }
-            after = answer.path("next").asText("");
-        } while (!after.isEmpty());
+        }
         String folder = wanted.namespace() + "/";
         if (found.isEmpty() || (namesOnly && !deleted)) {
             if (!asJson()) {

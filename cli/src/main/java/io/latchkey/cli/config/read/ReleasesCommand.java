@@ -47,7 +47,11 @@ public final class ReleasesCommand extends KeyCommand {
         Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
                 .with("KIND", ReleasesCommand::kind)
                 .with("KEYS", ReleasesCommand::keys);
-        return new CommandResult(answer, table.rows(withGrayEvents(answer)));
+        CommandResult result = new CommandResult(answer, table.rows(withGrayEvents(answer)));
+        return answer.has("next")
+                ? result.withNote("older releases exist; list them with --before "
+                        + answer.path("next").asText())
+                : result;
     }
 
     /** Merges gray release events into the releases. They have no release number. */

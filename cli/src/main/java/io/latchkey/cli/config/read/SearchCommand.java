@@ -1,9 +1,6 @@
 package io.latchkey.cli.config.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
@@ -39,21 +36,13 @@ public final class SearchCommand extends ApiCommand {
         if (limit < 1) {
             throw usageError("--limit must be positive, but is " + limit);
         }
-        ObjectNode all = ApiClient.object();
-        ArrayNode found = all.putArray("found");
-        String query = "/search?q=" + KeyName.encode(String.join(" ", words));
-        String next = "";
-        do {
-            int left = Math.min(PAGE_MAX, limit - found.size());
-            JsonNode page =
-                    client().get(query + "&limit=" + left + (next.isEmpty() ? "" : "&after=" + KeyName.encode(next)));
-            page.path("found").forEach(found::add);
-            next = page.path("next").asText("");
-        } while (!next.isEmpty() && found.size() < limit);
+        String query = "/search?q=" + KeyName.encode(String.join(" ", words)) + "&limit=" + Math.min(PAGE_MAX, limit);
+        JsonNode all = client().getUpTo(limit, query, "found");
+        JsonNode found = all.path("found");
         CommandResult answer = new CommandResult(
                         all, found.valueStream().map(SearchCommand::line).toList())
                 .with(found.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK);
-        return next.isEmpty() ? answer : answer.withNote("more results may exist; raise --limit to see them");
+        return all.has("more") ? answer.withNote("more results may exist; raise --limit to see them") : answer;
     }
 
     private static String line(JsonNode one) {

@@ -66,13 +66,8 @@ final class OverridingKeys {
     /** The server lists only the keys that the user may read. */
     private void listKeys() throws InterruptedException {
         try {
-            String after = "";
-            do {
-                JsonNode page = client.get(namespace.namespaceApiPath() + "/keys?limit=" + PAGE_KEYS
-                        + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
-                keys.addAll(Table.texts(page.path("keys"), "key"));
-                after = page.path("next").asText("");
-            } while (!after.isEmpty());
+            JsonNode all = client.getAll(namespace.namespaceApiPath() + "/keys?limit=" + PAGE_KEYS, "keys");
+            keys.addAll(Table.texts(all.path("keys"), "key"));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
                 throw e;

@@ -9,9 +9,11 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.Cursor;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpUsage;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaderLatches;
@@ -39,6 +41,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +59,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 Endpoint.of(GET, "/api/v1/cluster", RequiredPermission.cluster(Action.READ), this::cluster)
                         .asEssential(),
                 Endpoint.of(GET, "/api/v1/ports", RequiredPermission.NOTHING, this::ports),
-                Endpoint.read(SESSIONS, RequiredPermission.cluster(Action.READ), this::listSessions),
+                Endpoint.read(SESSIONS, RequiredPermission.cluster(Action.READ), this::listSessions, "limit", "after"),
                 Endpoint.of(
                                 DELETE,
                                 SESSIONS + "/{session}",
@@ -135,6 +139,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     private void listSessions(ApiRequest request) {
+        int limit = request.query("limit", SESSIONS_MAX, 1, SESSIONS_MAX);
+        Cursor after = Cursor.of(request);
+        Function<Session, Cursor> position = session -> new Cursor(session.id(), "");
         loop.readInBackground(request, tree -> {
             Map<Long, ClientConnection> connected = new HashMap<>();
             for (ClientConnection connection : loop.dependencies().clients().get()) {
@@ -142,16 +149,14 @@ public record ClusterRoutes(HttpLoopContext loop) {
             }
             Map<Long, List<ConfigSubscriber>> following =
                     loop.dependencies().deliveries().localBySession();
-            JsonArray array = new JsonArray();
-            tree.sessions().stream()
-                    .sorted(Comparator.comparingLong(Session::id))
-                    .limit(SESSIONS_MAX)
-                    .forEach(session -> {
-                        List<ConfigSubscriber> feeds = following.getOrDefault(session.id(), List.of());
-                        array.add(session(request.caller(), tree, session, connected.get(session.id()), feeds));
-                    });
-            return ApiResponse.ok(
-                    new JsonObject().put("total", tree.sessions().size()).put("sessions", array));
+            Stream<Session> rest = tree.sessions().stream()
+                    .filter(session -> position.apply(session).follows(after))
+                    .sorted(Comparator.comparingLong(Session::id));
+            JsonObject page = JsonPage.of("sessions", rest, limit, position, session -> {
+                List<ConfigSubscriber> feeds = following.getOrDefault(session.id(), List.of());
+                return session(request.caller(), tree, session, connected.get(session.id()), feeds);
+            });
+            return ApiResponse.ok(page.put("total", tree.sessions().size()));
         });
     }
 

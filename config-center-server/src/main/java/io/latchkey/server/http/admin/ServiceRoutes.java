@@ -29,22 +29,24 @@ public record ServiceRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.read(
-                "/api/v1/services", RequiredPermission.SIGNED_IN, this::list, NAME, QUERY, LIMIT, INSTANCES));
+                "/api/v1/services", RequiredPermission.SIGNED_IN, this::list, NAME, QUERY, LIMIT, "after", INSTANCES));
     }
 
     private void list(ApiRequest request) {
         Predicate<String> names = nameFilter(request);
         int limit = request.query(LIMIT, LIMIT_MAX, 1, LIMIT_MAX);
+        String after = Objects.requireNonNullElse(request.query("after"), "");
         int instances = request.query(INSTANCES, INSTANCES_DEFAULT, 0, LIMIT_MAX);
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {
-            ServiceScan.Result found =
-                    new ServiceScan(tree, path -> isReadable(caller.at(tree), path)).list(names, limit, instances);
-            return ApiResponse.ok(new JsonObject()
+            ServiceScan.Result found = new ServiceScan(tree, path -> isReadable(caller.at(tree), path))
+                    .list(names, after, limit, instances);
+            JsonObject json = new JsonObject()
                     .put("total", found.total())
                     .put("complete", found.complete())
                     .put("nowMs", loop.wallClockMs())
-                    .put("services", ApiJson.array(found.services(), service -> json(service))));
+                    .put("services", ApiJson.array(found.services(), service -> json(service)));
+            return ApiResponse.ok(found.next() == null ? json : json.put("next", found.next()));
         });
     }
 

@@ -23,6 +23,7 @@ import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.EndedRolloutReport;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequestLimiter;
@@ -76,7 +77,7 @@ public record TreeRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(TREE, RequiredPermission.SIGNED_IN, this::get, PATH),
+                Endpoint.read(TREE, RequiredPermission.SIGNED_IN, this::get, PATH, "limit", "after"),
                 Endpoint.of(GET, TREE + "/watches", RequiredPermission.cluster(Action.READ), this::watches, PATH),
                 Endpoint.of(PUT, TREE, RequiredPermission.checkedByHandler(Action.WRITE), this::write, PATH, VERSION)
                         .withBody(RequestBodyType.VALUE)
@@ -113,6 +114,8 @@ public record TreeRoutes(HttpLoopContext loop) {
 
     private void get(ApiRequest request) {
         String path = path(request);
+        int limit = request.query("limit", CHILDREN_MAX, 1, CHILDREN_MAX);
+        String after = Objects.requireNonNullElse(request.query("after"), "");
         AuthenticatedCaller caller = request.caller();
         ReadScope scope = caller.policy().httpReadScope(caller.identity());
         if (scope.of(path) == Visibility.NOTHING) {
@@ -120,7 +123,8 @@ public record TreeRoutes(HttpLoopContext loop) {
             request.require(Action.READ, Resource.path(path)); // Throws an error that names the missing permission.
         }
         loop.readInBackground(
-                request, tree -> ApiResponse.ok(json(loop.reader(tree, caller), scope, path, there(tree, path))));
+                request,
+                tree -> ApiResponse.ok(json(loop.reader(tree, caller), scope, path, there(tree, path), after, limit)));
     }
 
     /** Lists the watchers of a znode on this server. Empty for callers that may not read it. */
@@ -152,17 +156,15 @@ public record TreeRoutes(HttpLoopContext loop) {
         return node;
     }
 
-    private static JsonObject json(ConfigReader reader, ReadScope scope, String path, ZNode node) {
+    private static JsonObject json(
+            ConfigReader reader, ReadScope scope, String path, ZNode node, String after, int limit) {
         byte[] data = reader.data(scope, path, node);
-        JsonArray children = new JsonArray();
-        NodeVisibilityFilter.childNames(scope, path, node).stream()
-                .sorted()
-                .limit(CHILDREN_MAX)
-                .forEach(children::add);
-        JsonObject json = new JsonObject()
+        Stream<String> children = NodeVisibilityFilter.childNames(scope, path, node).stream()
+                .filter(name -> name.compareTo(after) > 0)
+                .sorted();
+        JsonObject json = JsonPage.of("children", children, limit, name -> name, name -> name)
                 .put(PATH, path)
                 .put("kind", node.kind().name())
-                .put("children", children)
                 .put("stat", ApiJson.stat(NodeVisibilityFilter.stat(scope, path, node)));
         boolean whole = scope.of(path) == Visibility.ALL;
         if (whole) {

@@ -28,6 +28,7 @@ import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.http.support.Cursor;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -49,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for namespaces, keys and their history. */
@@ -123,7 +125,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
                         RequiredPermission.key(Action.WRITE),
                         this::rollback,
                         ApiRequest.KEY),
-                Endpoint.read(NAMESPACE + "/deleted", RequiredPermission.someKeys(), this::listDeleted, "limit"));
+                Endpoint.read(
+                        NAMESPACE + "/deleted", RequiredPermission.someKeys(), this::listDeleted, "limit", "after"));
     }
 
     private void listNamespaces(ApiRequest request) {
@@ -240,18 +243,20 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void listDeleted(ApiRequest request) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, DELETED_KEYS_MAX);
+        Cursor after = Cursor.of(request);
+        Function<KeyChange, Cursor> position =
+                gone -> new Cursor(-gone.revision().zxid(), gone.key().key());
         loop.readInBackground(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             List<KeyChange> deleted = config.deleted(namespace);
             if (deleted.isEmpty() && !config.hasNamespace(namespace)) {
                 throw namespaceNotFound(namespace);
             }
-            JsonArray keys = ApiJson.array(
-                    deleted.stream()
-                            .filter(gone -> request.caller().canReadKey(gone.key()))
-                            .limit(limit),
-                    gone -> ApiJson.change(gone.key(), gone.revision()));
-            return ApiResponse.ok(new JsonObject().put("keys", keys));
+            Stream<KeyChange> rest = deleted.stream()
+                    .filter(gone -> position.apply(gone).follows(after)
+                            && request.caller().canReadKey(gone.key()));
+            return ApiResponse.ok(
+                    JsonPage.of("keys", rest, limit, position, gone -> ApiJson.change(gone.key(), gone.revision())));
         });
     }
 

@@ -10,20 +10,24 @@ import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the instances that subscribe over HTTP. They have no session, so the list of sessions omits them. */
 public record InstanceRoutes(HttpLoopContext loop) {
     private static final int LISTED_MAX = 10_000;
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.read("/api/v1/instances", RequiredPermission.SIGNED_IN, this::list));
+        return List.of(Endpoint.read("/api/v1/instances", RequiredPermission.SIGNED_IN, this::list, "limit", "after"));
     }
 
     private static boolean usesHttp(ConfigSubscriber subscriber) {
@@ -31,6 +35,8 @@ public record InstanceRoutes(HttpLoopContext loop) {
     }
 
     private void list(ApiRequest request) {
+        int limit = request.query("limit", LISTED_MAX, 1, LISTED_MAX);
+        String after = Objects.requireNonNullElse(request.query("after"), "");
         DeliveryTable deliveries = loop.dependencies().deliveries();
         loop.readInBackground(request, tree -> {
             List<ConfigSubscriber> connected = new ArrayList<>();
@@ -41,21 +47,23 @@ public record InstanceRoutes(HttpLoopContext loop) {
                     }
                 }
             }
-            Collection<List<ConfigSubscriber>> instances = connected.stream()
+            NavigableMap<String, List<ConfigSubscriber>> instances = connected.stream()
                     .filter(subscriber -> usesHttp(subscriber)
                             && request.caller().canReadAnyUnder(DeliveryRoutes.followed(subscriber)))
-                    .collect(Collectors.groupingBy(
-                            subscriber -> List.of(
-                                    subscriber.application(),
-                                    subscriber.instance(),
-                                    subscriber.identity().name()),
-                            LinkedHashMap::new,
-                            Collectors.toList()))
-                    .values();
-            return ApiResponse.ok(new JsonObject()
-                    .put("total", instances.size())
-                    .put("instances", ApiJson.array(instances.stream().limit(LISTED_MAX), InstanceRoutes::json)));
+                    .collect(Collectors.groupingBy(InstanceRoutes::name, TreeMap::new, Collectors.toList()));
+            Stream<List<ConfigSubscriber>> rest = instances.tailMap(after, false).values().stream();
+            return ApiResponse.ok(
+                    JsonPage.of("instances", rest, limit, all -> name(all.getFirst()), InstanceRoutes::json)
+                            .put("total", instances.size()));
         });
+    }
+
+    private static String name(ConfigSubscriber subscriber) {
+        return JsonArray.of(
+                        subscriber.application(),
+                        subscriber.instance(),
+                        subscriber.identity().name())
+                .encode();
     }
 
     private static JsonObject json(List<ConfigSubscriber> subscriptions) {

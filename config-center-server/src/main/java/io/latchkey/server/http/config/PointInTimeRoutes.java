@@ -84,8 +84,9 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             ValueSource source = moment == null
                     ? currentValues(tree, namespace)
                     : historicalValues(tree, request.caller(), namespace, moment, partly);
-            JsonObject response =
-                    page(request, tree, source, name -> name.startsWith(prefix) && name.compareTo(after) > 0, limit);
+            JsonObject response = page(
+                            request, tree, source, name -> name.startsWith(prefix) && name.compareTo(after) > 0, limit)
+                    .put("allReadable", request.caller().at(tree).canReadAllKeys(namespace));
             List<String> unknown = source.unknown().stream()
                     .filter(name -> name.startsWith(prefix))
                     .sorted()

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.EmbeddedNodes;
 import io.latchkey.server.http.HttpTestServer;
+import io.latchkey.server.http.Paging;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -94,6 +95,8 @@ class ClusterApiTest {
         assertThat(bob.getString("address")).isNull();
         assertThat(bob.getInteger("timeoutMs")).isEqualTo(900_000);
         assertThat(bob.getJsonArray("ephemerals")).contains("/here");
+        Paging.assertPagesMakeUpList(
+                query -> server.get("/api/v1/sessions?" + query), "after", "sessions", Paging.by("id"));
     }
 
     @Test
@@ -161,6 +164,7 @@ class ClusterApiTest {
         JsonObject root = json(server.get("/api/v1/tree"));
         assertThat(root.getString("path")).isEqualTo("/");
         assertThat(root.getJsonArray("children")).contains("config", "latchkey");
+        Paging.assertPagesMakeUpList(query -> server.get("/api/v1/tree?" + query), "after", "children", name -> name);
         assertThat(server.get("/api/v1/tree?path=/none").statusCode()).isEqualTo(404);
         for (String bad : List.of("x", "/a//b", "/a/", "/../x", "%00")) {
             HttpResponse<String> response = server.get("/api/v1/tree?path=" + bad);

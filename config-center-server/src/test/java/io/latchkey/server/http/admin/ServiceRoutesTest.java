@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.server.EmbeddedNodes;
 import io.latchkey.server.http.AuthenticatedServerTestBase;
 import io.latchkey.server.http.HttpTestServer;
+import io.latchkey.server.http.Paging;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.util.List;
@@ -116,6 +117,8 @@ class ServiceRoutesTest extends AuthenticatedServerTestBase {
         assertThat(page.getJsonArray("services")).hasSize(2);
         assertThat(objects(page, "services").get(1).getInteger("count")).isEqualTo(2);
         assertThat(objects(page, "services").get(1).getJsonArray("instances")).hasSize(1);
+        Paging.assertPagesMakeUpList(
+                query -> get("/api/v1/services?" + query, admin), "after", "services", Paging.by("path"));
         assertThat(get("/api/v1/services?instances=-1", admin).statusCode()).isEqualTo(400);
     }
 

@@ -4,6 +4,7 @@ import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.http.Paging;
 import io.latchkey.server.http.RolloutApiTestBase;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -113,6 +114,11 @@ class AttentionApiTest extends RolloutApiTestBase {
         assertThat(ok(get("/api/v1/instances", createUserWithRules("other", "read billing/")))
                         .getInteger("total"))
                 .isZero();
+        ok(send(
+                "polled/subscriptions",
+                "'id': 'subscription-2', 'instance': 'web-2', 'application': 'web', 'sequence': 1"));
+        Paging.assertPagesMakeUpList(
+                query -> get("/api/v1/instances?" + query, admin), "after", "instances", Paging.by("instance"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static io.latchkey.server.http.ProblemAssertions.assertVersionMismatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.HttpTestServer;
+import io.latchkey.server.http.Paging;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -169,6 +170,9 @@ class ConfigApiTest {
         assertThat(deleted.getJsonObject(1).getInteger("version")).isEqualTo(2);
         assertThat(json(server.get(NS + "lost/deleted?limit=1")).getJsonArray("keys"))
                 .hasSize(1);
+        Paging.assertPagesMakeUpList(
+                query -> server.get(NS + "lost/deleted?" + query), "after", "keys", Paging.by("key"));
+        assertProblem(server.get(NS + "lost/deleted?after=db"), 400, "bad-request", "after must be");
 
         assertProblem(server.get(keys + "db/url"), 404, "not-found", "deleted in version 2", "rollback to version 1");
         assertThat(server.post(NS + "lost/rollback/db/url", new JsonObject().put("version", 1))
