@@ -1,17 +1,19 @@
 // Components shared by the Access pages.
 import { html } from '../../vendor/ui.js';
+import { Pager, usePage } from '../components/list.js';
 import { t } from '../i18n.js';
 import { editorRole } from '../logic/access.js';
 
 /** @param columns message keys, without the `access.` prefix @param rows the cells of each row; the first is the row header */
 export function AccessTable({ title, columns, rows, empty }) {
+  const page = usePage(rows);
   if (!rows.length) return html`<p class="empty">${empty}</p>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${title}><table>
     <thead><tr>${columns.map(x => html`<th scope="col">${x ? t(`access.${x}`)
       : html`<span class="unseen">${t('access.actions')}</span>`}</th>`)}</tr></thead>
-    <tbody>${rows.map(({ key, cells: [head, ...cells] }) => html`<tr key=${key}><th scope="row">${head}</th>
+    <tbody>${page.rows.map(({ key, cells: [head, ...cells] }) => html`<tr key=${key}><th scope="row">${head}</th>
       ${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody>
-  </table></div>`;
+  </table></div><${Pager} ...${page} />`;
 }
 
 /** @param name message key, without the `access.` prefix @param of the subject of the action */

@@ -3,6 +3,7 @@ import { html, useRef, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
+import { ListState } from '../components/list.js';
 import { useNamespaces } from '../config/namespaces.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
@@ -56,7 +57,7 @@ export function TokensPanel({ roles }) {
     <p class="quiet">${t('tokens.text')}</p>
     <fieldset id="tokens-only" class="row"><legend>${t('tokens.only')}</legend>${Object.entries(FILTERS).map(([name, value]) => html`
       <label class="whole"><input type="checkbox" checked=${name in only} onChange=${() => setOnly(toggleFilter(only, name, value))} /> ${t(`tokens.only.${name}`)}</label>`)}</fieldset>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <${ListState} answer=${answer} error=${error} refresh=${refresh} />
     ${answer && html`<${AccessTable} title=${t('access.tokens')} columns=${['token', 'id', 'roles', 'maker', 'made', 'expires', 'used', '']}
       rows=${[...answer.tokens].sort((a, b) => a.name.localeCompare(b.name)).map(row)} empty=${t(Object.keys(only).length ? 'tokens.none.only' : 'tokens.none')} />`}
     ${dialog?.kind === 'make' && html`<${CreateTokenDialog} grantable=${{ namespaces, roles, mayLockAny }} onClose=${close} onMade=${showSecret} />`}

@@ -3,6 +3,7 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
+import { ListState } from '../components/list.js';
 import { confirmedPassword, NewPasswordFields } from '../components/password-fields.js';
 import { useNamespaces } from '../config/namespaces.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
@@ -37,7 +38,7 @@ export function UsersPanel({ roles }) {
   return html`
     <div class="heading"><h2>${t('access.users')}</h2>
       <button type="button" id="new-user" onClick=${() => setDialog({ kind: 'edit' })}>${t('users.new')}</button></div>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+    <${ListState} answer=${answer} error=${error} refresh=${refresh} />
     ${answer && html`<${AccessTable} title=${t('access.users')} columns=${['user', 'roles', 'state', '']} rows=${answer.users.map(row)} />`}
     ${dialog?.kind === 'edit' && html`<${UserDialog} user=${dialog.user} names=${(answer?.users ?? []).map(x => x.name)} roles=${roles}
       onClose=${close} onDone=${done} />`}

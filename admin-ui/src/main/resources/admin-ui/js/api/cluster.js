@@ -1,6 +1,6 @@
 // Cluster, session and znode endpoints.
 import { signal } from '../../vendor/ui.js';
-import { authorHeaders, call, callAsAdmin, json, query, TIMEOUT_MS } from './transport.js';
+import { authorHeaders, call, callAsAdmin, json, query, readAll, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
 /** The client ports of this server. A port is negative if it is disabled. @return {Promise<import('./types.js').Result<'getPorts'>>} */
@@ -18,10 +18,10 @@ export const putMember = (id, version, member) => {
 export const transferLeadership = serverId => callAsAdmin('POST', '/cluster/leader', json({ serverId: Number(serverId) }));
 /** Lists the sessions of the whole cluster, with their connection details flattened. A lease's IPv6 address gets brackets, because it has no port. */
 export async function sessions() {
-  const answer = await call('GET', '/sessions');
+  const answer = await readAll('/sessions', {}, 'sessions');
   return { ...answer, sessions: answer.sessions.map(session => ({ ...session, address: session.renewal?.address.replace(/.*:.*/, '[$&]') ?? session.address, ...session.connection })) };
 }
-export const instances = () => call('GET', '/instances');
+export const instances = () => readAll('/instances', {}, 'instances');
 /** Lists the sessions and, in the same form, the instances that subscribe over HTTP. */
 export async function clients() {
   const [answer, http] = await Promise.all([sessions(), instances()]);

@@ -1,5 +1,5 @@
 // Namespace, key and version endpoints.
-import { authorHeaders, call, json, orIfAbsent, query, read, READ_TIMEOUT_MS, send, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, query, read, readAll, READ_TIMEOUT_MS, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
@@ -12,7 +12,9 @@ export const deleteNamespace = name => call('DELETE', namespacePath(name));
 export const settings = ns => read(`${namespacePath(ns)}/settings`);
 export const saveSettings = (ns, decided) => call('PUT', `${namespacePath(ns)}/settings`, json(decided));
 export const formats = ns => read(`${namespacePath(ns)}/formats`);
-export const search = (words, limit, signal) => call('GET', `/search${query({ q: words, limit })}`, { signal });
+/** Returns at least `wanted` matching keys, if there are as many. A response that took too long has fewer than its limit. */
+export const search = (words, wanted, signal) =>
+  readAll('/search', { q: words, limit: Math.min(wanted, 1000) }, 'found', { signal, enough: found => found.length >= wanted });
 
 export const value = (ns, key, signal) => read(keyPath(ns, key), { signal });
 /** Loads all values of a namespace. @param {string} ns @return {Promise<import('./types.js').Result<'listValues'>['entries']>} */
@@ -36,7 +38,7 @@ export async function valuesAt(ns, at) {
     gray ??= { active: page.activeGray ?? [], complete: page.activeGrayComplete !== false };
     after = page.next ?? '';
   } while (after);
-  return { entries, gray, unknown: /** @type {string[]} */ (page.unknown ?? []) };
+  return { entries, gray, allReadable: page.allReadable, unknown: /** @type {string[]} */ (page.unknown ?? []) };
 }
 const NAMED_KEYS_MAX = 1000;
 
@@ -59,19 +61,11 @@ export const openKey = (ns, key, window, author) => send('PUT', editorPath(ns, k
 export const closeKey = (ns, key, window) => send('DELETE', editorPath(ns, key, window), { keepalive: true });
 export const history = (ns, key) => read(`${namespacePath(ns)}/history/${segments(key)}`);
 export const revision = (ns, key, version) => read(`${namespacePath(ns)}/history/${segments(key)}?version=${version}`);
-export const deletedKeys = (ns, limit) => read(`${namespacePath(ns)}/deleted?limit=${limit}`);
+export const deletedKeys = (ns, limit, after) => read(`${namespacePath(ns)}/deleted${query({ limit, after })}`);
+export const allDeletedKeys = async ns => (await readAll(`${namespacePath(ns)}/deleted`, { limit: 10_000 }, 'keys')).keys;
 
 /** Loads the metadata of all keys of a namespace. */
-export async function keys(ns, signal) {
-  const all = [];
-  let after = '';
-  do {
-    const page = await read(`${namespacePath(ns)}/keys${query({ limit: 10_000, after })}`, { signal });
-    all.push(...page.keys);
-    after = page.next ?? '';
-  } while (after);
-  return all;
-}
+export const keys = async (ns, signal) => (await readAll(`${namespacePath(ns)}/keys`, { limit: 10_000 }, 'keys', { signal })).keys;
 
 /** @param current the expected version @param request the version to restore, with the author and comment */
 export const rollback = (ns, key, current, request) => {

@@ -1,5 +1,5 @@
 // Key description endpoints.
-import { call, json, query, read } from './transport.js';
+import { call, json, readAll } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @import { Body, Result } from './types.js' */
@@ -11,16 +11,9 @@ const CHANGES_MAX = 200;
  * @param {string} ns @param {string} [key]
  */
 export async function descriptions(ns, key) {
-  /** @type {Map<string, string>} */
-  const byKey = new Map();
-  let after = '';
-  do {
-    /** @type {Result<'listDescriptions'>} */
-    const page = await read(`${namespacePath(ns)}/descriptions${query({ key, after })}`);
-    for (const one of page.descriptions) byKey.set(one.key, one.description);
-    after = page.next ?? '';
-  } while (after);
-  return byKey;
+  /** @type {Result<'listDescriptions'>} */
+  const all = await readAll(`${namespacePath(ns)}/descriptions`, { key }, 'descriptions');
+  return new Map(all.descriptions.map(one => [one.key, one.description]));
 }
 
 /** @param {string} ns @param {Required<Body<'describeKeys'>['changes'][number]>[]} changes */

@@ -121,6 +121,21 @@ export async function call(method, path, options = {}) {
 /** @param {string} path @param {Options} options */
 export const read = (path, options = {}) => call('GET', path, options);
 
+/**
+ * Reads a list that the server pages, and returns the last page with the elements of all pages in `field`.
+ * @param {string} path @param {Record<string, string|number|undefined>} parameters @param {string} field
+ * @param {{signal?: AbortSignal, enough?: (elements: any[]) => boolean}} options `enough` stops before the last page
+ */
+export async function readAll(path, parameters, field, { signal, enough } = {}) {
+  const all = [];
+  let page;
+  do {
+    page = await read(path + query({ ...parameters, after: page?.next }), { signal });
+    all.push(...page[field]);
+  } while (page.next && !enough?.(all));
+  return { ...page, [field]: all };
+}
+
 const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
 
 /**

@@ -1,6 +1,7 @@
 // What the instances did with a change that the server has accepted.
 import { html, useEffect, useRef } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { ListState } from '../components/list.js';
 import { OutdatedWarning } from '../components/outdated.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
@@ -15,12 +16,13 @@ const GRAY_POLL_S = 1;
 const OUTCOMES = { applied: ['ok', 'applied'], pending: ['plain', 'pending'], 'no-instances': ['warn', 'nobody'] };
 
 function Release({ change: { ns, steps }, result }) {
-  const report = useDelivery(ns, result.zxid);
+  const { answer: report, error } = useDelivery(ns, result.zxid);
   const all = report ? totalCount(report) : 0;
   const [tone, state] = report?.refused ? ['bad', 'rejected'] : OUTCOMES[report ? report.verdict : 'pending'] ?? ['warn', 'partly'];
   const only = steps.length === 1 && steps[0].after ? { name: steps[0].key, value: steps[0].after } : {};
   return html`<p class="banner ${tone} outcome" role="status">${t(`change.outcome.${state}`, { ns, n: formatNumber(report?.refused ?? 0), all: formatNumber(all) })}
       ${(state === 'rejected' || report?.offline > 0) && result.number && html`<button type="button" name="undo" onClick=${() => confirmChange(rollbackOf(ns, result.number))}>${t('releases.undo')}</button>`}</p>
+    <${ListState} answer=${report} error=${error} optional />
     ${report && html`<${DeliveryProgress} ns=${ns} ...${only} counts=${report} latency=${report.latencyMicros} /><${InstanceTable} clients=${report.clients} />`}`;
 }
 

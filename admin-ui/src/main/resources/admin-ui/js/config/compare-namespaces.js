@@ -1,12 +1,12 @@
 // Compares namespaces, such as test, staging and production, and promotes values between them.
-import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
+import { html, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
 import { KeyName } from '../components/key-name.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState, Pager, usePage } from '../components/list.js';
 import { ValueDiff } from '../components/value-diff.js';
+import { usePolledPerRelease } from '../hooks/per-release.js';
 import { usePermission } from '../hooks/permission.js';
-import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { compareEntries, sameEntry } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
@@ -17,7 +17,6 @@ import { route, setQuery } from '../state.js';
 import { confirmChange } from './change.js';
 import { copyDescriptions } from './descriptions.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
-import { PartialReadWarning } from './partial-read.js';
 import { RemoteClusters } from './remote-clusters.js';
 import { ValueCells } from './value-cells.js';
 
@@ -25,27 +24,11 @@ import { ValueCells } from './value-cells.js';
 /** Rows to copy from one column to another. @typedef {{from: number, to: number, rows: Row[]}} Way */
 
 const PAGE = 100;
-const POLL_S = 5;
 
-/**
- * Loads the values of all namespaces, and reloads them after each release.
- * @param {string[]} names
- * @return {{rows: Row[]|null, error: Error|null, refresh: () => void}}
- */
-function useComparison(names) {
-  const newest = async name => (await api.releases(name, 1).catch(api.orIfAbsent({ releases: [] }))).releases[0]?.number ?? 0;
-  const of = names.join('/');
-  const { answer, error, refresh } = usePolled(names.length ? async () => (await Promise.all(names.map(newest))).join() : null, POLL_S, [of]);
-  const [state, setState] = useState(/** @type {{of: string, rows: Row[]|null, error: Error|null}} */ ({ of: '', rows: null, error: null }));
-  useEffect(() => {
-    if (answer === null) return undefined;
-    let gone = false;
-    Promise.all(names.map(name => api.values(name).catch(api.orIfAbsent([])))).then(
-      sides => gone || setState({ of, rows: compareEntries(...sides), error: null }),
-      trouble => gone || setState({ of, rows: null, error: trouble }));
-    return () => { gone = true; };
-  }, [of, answer]);
-  return state.of === of ? { rows: state.rows, error: state.error ?? error, refresh } : { rows: null, error, refresh };
+/** Loads the values of all namespaces. `allReadable` has a flag for each, which an older remote cluster omits. @param {string[]} names */
+async function loadComparison(names) {
+  const sides = await Promise.all(names.map(name => api.valuesAt(name).catch(api.orIfAbsent({ entries: [] }))));
+  return { rows: compareEntries(...sides.map(side => side.entries)), allReadable: sides.map(side => side.allReadable) };
 }
 
 /**
@@ -79,19 +62,18 @@ function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCopy }) {
     ${open && html`<tr key="open"><td colspan=${names.length + 3}>${pairs.map(i => html`<${ValueDiff} key=${i} name=${row.key} before=${entries[i] ?? ABSENT} after=${entries[i + 1] ?? ABSENT} labels=${[names[i], names[i + 1]]} />`)}</td></tr>`}`;
 }
 
-/** @param {{names: string[], rows: Row[], onCopied: () => void}} props */
-function Table({ names, rows, onCopied }) {
+/** @param {{names: string[], rows: Row[], allReadable: boolean[], onCopied: () => void}} props */
+function Table({ names, rows, allReadable, onCopied }) {
   const { query } = route.value;
   const kinds = useMemo(() => kindsOf(names), []);
   const kind = Object.keys(kinds).find(one => one === query.get('kind')) ?? '';
   const wanted = query.get('find') ?? '';
   /** The rows as they were when the user selected them. */
   const [chosen, setChosen] = useState(/** @type {Map<string, Row>} */ (new Map()));
-  const [from, setFrom] = useState(0);
   const [open, setOpen] = useState('');
   const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // `names` is constant, so the hook order is stable; remote clusters check permissions on write
   const shown = useMemo(() => rows.filter(row => kinds[kind](row) && matches(wanted, row.key, ...row.entries.map(entry => entry?.value))), [rows, kind, wanted]);
-  useEffect(() => setFrom(0), [kind, wanted]);
+  const page = usePage(shown, [kind, wanted], PAGE);
   const offered = shown.filter(row => row.differs);
   const picked = offered.filter(row => chosen.has(row.key));
   const choose = (some, on) => setChosen(old => {
@@ -103,30 +85,36 @@ function Table({ names, rows, onCopied }) {
   /** With two namespaces, values can be copied in both directions. */
   const ways = [...steps, ...(names.length === 2 ? [[1, 0]] : [])].filter(([, to]) => mayWrite[to])
     .map(([start, to]) => ({ from: start, to, rows: picked.filter(row => row.entries[start] && !sameEntry(row.entries[start], row.entries[to])) }));
-  const last = Math.min(shown.length, from + PAGE);
-  const copy = way => confirmChange({
-    ns: names[way.to], title: t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }), form: { comment: t('sides.comment', { from: names[way.from] }) },
+  const confirm = (way, title) => confirmChange({
+    ns: names[way.to], title, form: { comment: t('sides.comment', { from: names[way.from] }) },
     steps: way.rows.map(row => basedOn(stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null), (chosen.get(row.key) ?? row).entries[way.to]?.version ?? 0)),
-    onDone: () => { copyDescriptions(names[way.from], names[way.to], way.rows.map(row => row.key)); setChosen(new Map()); onCopied(); },
+    onDone: () => { copyDescriptions(names[way.from], names[way.to], way.rows.filter(row => row.entries[way.from]).map(row => row.key)); setChosen(new Map()); onCopied(); },
   });
+  const copy = way => confirm(way, t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }));
+  /** Covers all keys, whatever the filter. A key that the user may not read looks absent, so both sides must be readable in full. */
+  const mirrorButton = ({ from, to }) => {
+    const differing = rows.filter(row => !sameEntry(row.entries[from], row.entries[to]));
+    const title = t('sides.mirror', { from: names[from], to: names[to] });
+    return allReadable[from] && allReadable[to] && differing.length > 0
+      && html`<button type="button" class="mirror" onClick=${() => confirm({ from, to, rows: differing }, title)}>${title}…</button>`;
+  };
   return html`
     <div class="row" role="group" aria-label=${t('sides.kinds')}>${Object.keys(kinds).map(one => [one, rows.filter(kinds[one]).length]).filter(([one, n]) => n || !one || one === kind).map(([one, n]) => html`<button type="button" class="kind" aria-pressed=${String(one === kind)}
         onClick=${() => setQuery({ kind: one }, true)}>${named(one, names)} <strong>${formatNumber(n)}</strong></button>`)}
       <input type="search" name="find" placeholder=${t('sides.filter')} aria-label=${t('sides.filter')} value=${wanted} onInput=${e => setQuery({ find: e.target.value }, true)} /></div>
     ${ways.length > 0 && html`<div class="row"><span class="quiet" role="status">${t('keys.chosen', { n: formatNumber(picked.length) })}</span>
       ${ways.map(one => html`<button type="button" class="copy-to" disabled=${!one.rows.length} onClick=${() => copy(one)}>
-        ${t(one.rows.length ? 'sides.copy' : 'sides.copy.none', { n: formatNumber(one.rows.length), to: names[one.to] })}</button>`)}</div>`}
+        ${t(one.rows.length ? 'sides.copy' : 'sides.copy.none', { n: formatNumber(one.rows.length), to: names[one.to] })}</button>`)}
+      <span class="spacer"></span>${ways.map(mirrorButton)}</div>`}
     <div class="scroll" tabindex="0" role="group" aria-label=${t('tab.compare')}><table id="sides" class="sides-table">
       <thead><tr><th scope="col">${ways.length > 0 && html`<input type="checkbox" aria-label=${t('sides.choose')} checked=${offered.length > 0 && offered.every(row => chosen.has(row.key))}
           disabled=${!offered.length} onChange=${e => choose(offered, e.target.checked)} />`}</th>
         <th scope="col">${t('keys.key')}</th>${names.map(name => html`<th scope="col" key=${name}><${NamespaceLink} ns=${name} /></th>`)}
         <th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
-      <tbody>${shown.slice(from, last).map(row => html`<${Line} key=${row.key} names=${names} row=${row} ways=${ways} chosen=${chosen.has(row.key)} open=${open === row.key}
+      <tbody>${page.rows.map(row => html`<${Line} key=${row.key} names=${names} row=${row} ways=${ways} chosen=${chosen.has(row.key)} open=${open === row.key}
         onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCopy=${copy} />`)}</tbody></table></div>
     ${!shown.length && html`<p class="empty">${t(rows.some(row => row.differs) ? 'keys.nomatch' : 'sides.equal')}</p>`}
-    ${shown.length > PAGE && html`<div class="row"><button type="button" disabled=${!from} onClick=${() => setFrom(from - PAGE)}>${t('page.previous')}</button>
-      <button type="button" disabled=${last === shown.length} onClick=${() => setFrom(last)}>${t('page.next')}</button>
-      <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(last), all: formatNumber(shown.length) })}</span></div>`}`;
+    <${Pager} ...${page} />`;
 }
 
 /** By default, compares with the other environments of the same application. @param {{ns: string}} props */
@@ -137,13 +125,12 @@ export function CompareNamespaces({ ns }) {
   const family = environmentsOf(ns, all);
   const asked = others.find(name => name === route.value.query.get('with')) ?? '';
   const names = asked ? [ns, asked] : family.length ? family : others.length === 1 ? [ns, ...others] : [];
-  const { rows, error, refresh } = useComparison(names);
+  const list = usePolledPerRelease(names.length ? () => loadComparison(names) : null, names);
   if (!others.length) return html`<${RemoteClusters} /><p class="empty">${t('sides.alone')}</p>`;
   return html`<div class="row"><label class="choice">${t('sides.with')}
       <select id="with" value=${asked || (family.length ? '' : names[1] ?? '')} onChange=${e => setQuery({ with: e.target.value }, true)}>
         ${(family.length > 0 || !names.length) && html`<option value="">${family.length ? t('sides.family', { names: family.filter(name => name !== ns).join(', ') }) : t('sides.which')}</option>`}
         ${others.map(name => html`<option value=${name}><span class="ns" data-color=${colorOf(name)}>${name}</span></option>`)}</select></label><${RemoteClusters} /></div>
-    ${names.filter(name => !name.includes('/')).map(name => html`<${PartialReadWarning} key=${name} ns=${name} />`)}
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${rows ? html`<${Table} key=${names.join('/')} names=${names} rows=${rows} onCopied=${refresh} />` : names.length > 0 && !error && html`<${Skeleton} />`}`;
+    ${names.map((name, i) => list.answer?.allReadable[i] === false && html`<p class="banner warn" role="status">${t('namespace.partial', { ns: name })}</p>`)}
+    ${list.answer ? html`<${Table} key=${names.join('/')} names=${names} ...${list.answer} onCopied=${list.refresh} />` : names.length > 0 && html`<${ListState} ...${list} />`}`;
 }

@@ -3,6 +3,7 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
+import { Pager, usePage } from '../components/list.js';
 import { useOutdatedWarning } from '../components/outdated.js';
 import { useReveal, Value } from '../components/value.js';
 import { formatNumber, t } from '../i18n.js';
@@ -17,8 +18,6 @@ const WAIT_MS = 10_000; // below the idle timeout of the proxy to other clusters
 const RETRY_MS = 2_000;
 /** Each server has its own revisions, so behind a load balancer every long poll may return immediately. */
 const BETWEEN_POLLS_MS = 250;
-/** Maximum number of table rows. */
-const SHOWN = 200;
 
 const pause = ms => new Promise(resolve => { setTimeout(resolve, ms); });
 
@@ -27,7 +26,7 @@ const seen = () => (document.hidden
   ? new Promise(resolve => { document.addEventListener('visibilitychange', () => resolve(null), { once: true }); }) : null);
 
 /**
- * Long-polls the delivery report of a change. Returns null while loading.
+ * Long-polls the delivery report of a change. `answer` is null while loading.
  * @param {string|undefined} zxid the change; defaults to the latest one in the namespace
  * @param {string} [key] limits the report to this key
  */
@@ -48,7 +47,7 @@ export function useDelivery(ns, zxid, key) {
         } catch (e) {
           if (stop.signal.aborted) return;
           const rejected = e.status === 404 || e.status === 403;
-          setState(old => ({ ...old, error: rejected ? undefined : e }));
+          setState(old => (old.of === of && old.answer ? { ...old, error: rejected ? undefined : e } : { of, answer: null, error: e }));
           if (rejected) return;
           known = undefined;
           await pause(RETRY_MS);
@@ -58,8 +57,9 @@ export function useDelivery(ns, zxid, key) {
     follow();
     return () => stop.abort();
   }, [of]);
-  useOutdatedWarning(state.of === of ? state.error ?? null : null);
-  return state.of === of ? state.answer : null;
+  const { answer = null, error = null } = state.of === of ? state : {};
+  useOutdatedWarning(answer && error);
+  return { answer, error };
 }
 
 /** Icons for states that have none with their own name. */
@@ -143,13 +143,13 @@ export function Reason({ name, text }) {
 
 /** @param held returns the version that an instance has, if known */
 export function InstanceTable({ clients, held }) {
+  const page = usePage(clients.toSorted((a, b) => placeOf(a) - placeOf(b) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)));
   if (!clients.length) return null;
-  const shown = [...clients].sort((a, b) => placeOf(a) - placeOf(b) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)).slice(0, SHOWN);
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('delivery.clients')}><table class="clients">
     <thead><tr><th scope="col">${t('delivery.application')}</th><th scope="col">${t('delivery.state')}</th>
       ${held && html`<th scope="col" class="num">${t('delivery.version')}</th>`}
       <th scope="col">${t('delivery.address')}</th><th scope="col">${t('delivery.labels')}</th><th scope="col">${t('delivery.since')}</th></tr></thead>
-    <tbody>${shown.map(client => html`<tr key=${`${client.application} ${client.instance} ${client.address} ${client.prefix}`}>
+    <tbody>${page.rows.map(client => html`<tr key=${`${client.application} ${client.instance} ${client.address} ${client.prefix}`}>
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
       <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(client.state === 'gray' && client.grayValues?.[0]?.rollout ? 'delivery.rollout' : `delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
@@ -160,5 +160,5 @@ export function InstanceTable({ clients, held }) {
       <td>${Object.entries(client.labels).map(([name, value]) => html`<span class="badge flat">${name}=${value}</span> `)}</td>
       <td><${Age} ms=${client.hasSinceMs ?? client.sinceMs} /></td></tr>`)}</tbody>
   </table></div>
-  ${clients.length > SHOWN && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(SHOWN), total: formatNumber(clients.length) })}</p>`}`;
+  <${Pager} ...${page} />`;
 }

@@ -4,6 +4,7 @@ import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { KeyName } from '../components/key-name.js';
+import { ListState } from '../components/list.js';
 import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
 import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
@@ -145,8 +146,9 @@ function Request({ ns, drafts, descriptions, review, selected, onSelect, onEnd }
   </section>`;
 }
 
-/** @param {{ns: string, nsState: {drafts: Draft[], refresh: () => void}, review: boolean}} props */
-export function Drafts({ ns, nsState: { drafts, refresh }, review }) {
+/** @param {{ns: string, nsState: {drafts: Draft[], answer: unknown, error: Error|null, refresh: () => void}, review: boolean}} props */
+export function Drafts({ ns, nsState, review }) {
+  const { drafts, refresh } = nsState;
   const [chosen, setChosen] = useState(/** @type {Draft['request'][]} */ ([]));
   const [ending, setEnding] = useState(
     /** @type {{action: EndAction, drafts: Draft[], partial?: boolean}|null} */ (null),
@@ -183,6 +185,6 @@ export function Drafts({ ns, nsState: { drafts, refresh }, review }) {
     onClick=${() => confirmChange(changeOf(ns, picked, 'publish'))}>${t('drafts.together')}</button></div>`;
   const list = drafts.length
     ? html`<div class="part" id="drafts">${cards}${picked.length > 0 && together}</div>`
-    : html`<p class="empty">${t(review ? 'drafts.none.review' : 'drafts.none')}</p>`;
+    : html`<${ListState} ...${nsState} empty=${t(review ? 'drafts.none.review' : 'drafts.none')} />`;
   return html`${list}${ending && html`<${EndDialog} ns=${ns} ...${ending} onClose=${close} />`}`;
 }

@@ -1,7 +1,7 @@
 // The version of a key that each instance has.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState } from '../components/list.js';
 import { t } from '../i18n.js';
 import { hasPublished, heldVersion } from '../logic/delivery.js';
 import { route, setQuery } from '../state.js';
@@ -9,11 +9,11 @@ import { ConnectInstance } from './connect-instance.js';
 import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 
 export function KeyDelivery({ ns, name, newest }) {
-  const report = useDelivery(ns, newest.zxid, name);
+  const { answer: report, error } = useDelivery(ns, newest.zxid, name);
   const [revisions, setRevisions] = useState(/** @type {any[]} */ ([]));
   useEffect(() => { api.history(ns, name).then(answer => setRevisions(answer.revisions), () => setRevisions([])); }, [newest.version]);
   if (!newest.version) return html`<p class="empty">${t('key.absent')}</p>`;
-  if (!report) return html`<${Skeleton} />`;
+  if (!report) return html`<${ListState} error=${error} />`;
   const behind = route.value.query.get('behind') === '1';
   const clients = report.clients.filter(client => !behind || client.state !== 'applied');
   return html`<${DeliveryProgress} ns=${ns} name=${name} value=${newest} counts=${report} latency=${report.latencyMicros} />

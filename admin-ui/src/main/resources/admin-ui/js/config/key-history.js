@@ -3,9 +3,11 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
 import { lazy } from '../components/lazy.js';
+import { ListState } from '../components/list.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { usePermission } from '../hooks/permission.js';
+import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { me } from '../identity.js';
 import { keyTarget } from '../logic/access.js';
@@ -65,27 +67,20 @@ function AuditLink({ ns, name }) {
   return offered && html`<p class="trail"><a href=${address}>${t('history.audit')}</a></p>`;
 }
 
+/** Every change of the key reloads the history, so polling only notices evicted versions. */
+const POLL_S = 300;
+
+async function loadHistory(ns, name) {
+  const { revisions } = await api.history(ns, name).catch(api.orIfAbsent({ revisions: [] }));
+  return { revisions, grayEvents: await api.grayEventsOf(ns, name, revisions.at(-1)?.timeMs ?? 0).catch(api.orIfAbsent([])) };
+}
+
 /** @param gray the key's active gray releases */
 export function KeyHistory({ ns, name, newest, gray, mayWrite }) {
-  const [grayEvents, setGrayEvents] = useState(/** @type {any[]} */ ([]));
-  const [revisions, setRevisions] = useState(/** @type {any[]|null} */ (null));
-  const [error, setError] = useState(/** @type {Error|null} */ (null));
-  useEffect(() => {
-    let gone = false;
-    const update = set => answer => gone || set(answer);
-    api.history(ns, name).then(update(answer => setRevisions(answer.revisions)),
-      update(e => (e.status === 404 ? setRevisions([]) : setError(e))));
-    return () => { gone = true; };
-  }, [newest.version]);
-
-  useEffect(() => {
-    if (!revisions) return undefined;
-    let gone = false;
-    api.grayEventsOf(ns, name, revisions.at(-1)?.timeMs ?? 0).then(events => gone || setGrayEvents(events), e => gone || e.status === 404 || setError(e));
-    return () => { gone = true; };
-  }, [revisions, gray.map(release => `${release.number} ${release.version}`).join()]);
-  if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
-  if (!revisions) return html`<${Skeleton} />`;
+  const history = usePolled(() => loadHistory(ns, name), POLL_S, [ns, name]);
+  useEffect(history.refresh, [newest.version, gray.map(release => `${release.number} ${release.version}`).join()]);
+  if (!history.answer) return html`<${ListState} ...${history} />`;
+  const { revisions, grayEvents } = history.answer;
   const list = chosen => html`<${VersionList} ns=${ns} name=${name} revisions=${revisions} grayEvents=${grayEvents} newest=${newest} chosen=${chosen}
     onChoose=${n => setQuery({ version: n, against: '' }, true)} />`;
   if (!revisions.length) return grayEvents.length ? list(0) : html`<p class="empty">${t('history.none')}</p>`;

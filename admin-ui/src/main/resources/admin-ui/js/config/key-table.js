@@ -3,7 +3,7 @@ import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
 import { KeyName } from '../components/key-name.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState, Pager, usePage } from '../components/list.js';
 import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { formatOf } from '../logic/formats.js';
@@ -17,8 +17,6 @@ import { flagsOf } from './namespaces.js';
 import { rowEdits, stage } from './row-edits.js';
 import { EditableValue, OmittedValue } from './row-value.js';
 import { PREVIEW_BYTES_MAX, useValuePreviews } from './value-previews.js';
-
-const PAGE = 200;
 
 const Head = ({ all, selected, onAll }) => html`<thead><tr>
   ${onAll && html`<th scope="col"><input type="checkbox" aria-label=${t('keys.all')} checked=${selected > 0 && selected === all}
@@ -71,21 +69,19 @@ function SelectionBar({ ns, keys, versions, onClear }) {
 }
 
 /** @param keys the result of `useKeys` */
-export function KeyTable({ ns, keys: { names, details }, nsState, mayWrite, onNewKey }) {
+export function KeyTable({ ns, keys: { names, details, error }, nsState, mayWrite, onNewKey }) {
   const filter = route.value.query.get('filter') ?? '';
-  const [page, setPage] = useState(0);
   /** The version at which each key was selected. */
   const [selected, setSelected] = useState(/** @type {Map<string, number>} */ (new Map()));
   const { answer: descriptions } = useDescriptions(ns);
   const sorted = useMemo(() => sortNaturally(names ?? []), [names]);
   const matching = useMemo(() => filterKeys(sorted, filter), [sorted, filter]);
-  const from = Math.min(page, Math.max(0, Math.ceil(matching.length / PAGE) - 1)) * PAGE;
+  const page = usePage(matching, [filter]);
   const { byKey } = details.value;
-  const rows = matching.slice(from, from + PAGE).map(name => byKey.get(toKey(name))).filter(Boolean);
+  const rows = page.rows.map(name => byKey.get(toKey(name))).filter(Boolean);
   const previews = useValuePreviews(ns, rows);
-  useEffect(() => setPage(0), [filter]);
-  useEffect(() => setSelected(new Map()), [filter, from]);
-  if (!names) return html`<${Skeleton} />`;
+  useEffect(() => setSelected(new Map()), [filter, page.from]);
+  if (!names) return html`<${ListState} error=${error} />`;
   if (!names.length) {
     return html`<div class="empty"><p>${t('keys.first')}</p>
       ${mayWrite && html`<button type="button" class="primary" onClick=${onNewKey}><${Icon} name="plus" />${t('key.new')}</button>`}</div>`;
@@ -100,10 +96,7 @@ export function KeyTable({ ns, keys: { names, details }, nsState, mayWrite, onNe
       <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} description=${descriptions?.get(one.key)} nsState=${nsState} previews=${previews} step=${rowEdits.value.get(one.key)} mayWrite=${mayWrite}
         selected=${selected.has(one.key)} onSelect=${select} />`)}</tbody>
     </table></div>
+    <${Pager} ...${page} />
     ${previews.error && html`<div class="banner bad" role="alert">${previews.error.message}</div>`}
-    ${matching.length > PAGE && html`<div class="row" id="pages">
-      <button type="button" disabled=${!from} onClick=${() => setPage(from / PAGE - 1)}>${t('page.previous')}</button>
-      <button type="button" disabled=${from + PAGE >= matching.length} onClick=${() => setPage(from / PAGE + 1)}>${t('page.next')}</button>
-      <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(from + rows.length), all: formatNumber(matching.length) })}</span></div>`}
     ${picked.length > 0 && html`<${SelectionBar} ns=${ns} keys=${picked} versions=${selected} onClear=${() => setSelected(new Map())} />`}`;
 }

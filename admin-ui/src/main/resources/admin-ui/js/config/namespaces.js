@@ -9,9 +9,12 @@ import { link, toast } from '../state.js';
 /** Null until loaded. */
 export const namespaces = signal(/** @type {Namespace[]|null} */ (null));
 
+/** Why the last load has failed. */
+export const namespacesError = signal(/** @type {Error|null} */ (null));
+
 export const loadNamespaces = () => api.namespaces()
-  .then(answer => { namespaces.value = answer.namespaces; })
-  .catch(e => toast(e.message, 'bad'));
+  .then(answer => { namespaces.value = answer.namespaces; namespacesError.value = null; })
+  .catch(e => { namespacesError.value = e; toast(e.message, 'bad'); });
 
 export function useNamespaces() {
   useEffect(() => { loadNamespaces(); }, []);
@@ -50,10 +53,10 @@ export function useNamespaceState(ns) {
     const [drafts, gray, attention, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.attention(ns), api.formats(ns).catch(e => { if (e.status !== 403) throw e; })]);
     return { ...drafts, ...gray, ...attention, formats };
   };
-  const { answer, refresh } = usePolled(ns ? load : null, POLL_S, [ns]);
+  const { answer, error, refresh } = usePolled(ns ? load : null, POLL_S, [ns]);
   return {
     drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE,
-    crashes: answer?.crashes ?? NONE, formats: answer?.formats ?? null, refresh,
+    crashes: answer?.crashes ?? NONE, formats: answer?.formats ?? null, answer: answer ?? (!ns && namespaces.value), error: error ?? namespacesError.value, refresh,
   };
 }
 

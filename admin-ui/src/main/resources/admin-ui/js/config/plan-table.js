@@ -1,9 +1,10 @@
 // Preview of the changes to one or more keys.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import { KeyName } from '../components/key-name.js';
+import { Pager, usePage } from '../components/list.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { useValues, ValueChange } from '../components/value.js';
-import { formatNumber, t } from '../i18n.js';
+import { t } from '../i18n.js';
 import { lineEnd } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
 import { withValue } from '../logic/plan.js';
@@ -30,11 +31,11 @@ function ValueField({ step, expanded, onEdit }) {
 export function PlanTable({ ns, steps, open = '', left = [], onLeft, onEdit, linkOf, actionOf }) {
   const [seen, setSeen] = useState(open);
   useEffect(() => { if (open) setSeen(open); }, [open]);
-  const [shown, setShown] = useState(PAGE);
+  const page = usePage(steps, [], PAGE);
   const together = keysTogether(steps.filter(step => !left.includes(step.key)));
   const diff = ({ key, before, after }) => html`<tr key="seen"><td colspan="5"><${ValueDiff} name=${key} before=${before ?? ABSENT} after=${after ?? ABSENT}
     labels=${[before && !before.version ? t('history.now') : versionLabel(before), t(after ? 'publish.after' : 'publish.deleted')]} /></td></tr>`;
-  return html`<table class="plan stacked"><tbody>${steps.slice(0, shown).map(step => html`<tr key=${step.key}>
+  return html`<table class="plan stacked"><tbody>${page.rows.map(step => html`<tr key=${step.key}>
       ${onLeft && steps.length > 1 && html`<td><input type="checkbox" aria-label=${step.key} checked=${!left.includes(step.key)}
         onChange=${e => onLeft(e.target.checked ? left.filter(key => key !== step.key) : [...left, step.key])} /></td>`}
       <th scope="row" class="mono long">${linkOf?.(step.key) ?? html`<${KeyName} name=${step.key} />`}</th><td><span class="badge flat ${step.after ? '' : 'bad'}">${t(`import.${step.kind}`)}</span></td>
@@ -44,6 +45,5 @@ export function PlanTable({ ns, steps, open = '', left = [], onLeft, onEdit, lin
         onClick=${() => setSeen(seen === step.key ? '' : step.key)}>${t('releases.see')}</button>${actionOf?.(step.key)}</td></tr>
     <${PropertyChanges} ns=${ns} name=${step.key} before=${step.before} after=${step.after} together=${together} />
     ${seen === step.key && diff(step)}`)}</tbody></table>
-  ${steps.length > shown && html`<p class="row"><span class="quiet">${t('delivery.cut', { shown: formatNumber(shown), total: formatNumber(steps.length) })}</span>
-    <button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}`;
+  <${Pager} ...${page} />`;
 }

@@ -1,11 +1,11 @@
 // Compares a namespace at a point in time with its current state, and restores past values.
-import { html, useEffect, useState } from '../../vendor/ui.js';
+import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { KeyName } from '../components/key-name.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState, Pager, usePage } from '../components/list.js';
 import { ValueDiff } from '../components/value-diff.js';
-import { usePolled } from '../hooks/requests.js';
+import { usePolledPerRelease } from '../hooks/per-release.js';
 import { formatNumber, formatZonedTime, t } from '../i18n.js';
 import { describeAudience } from '../logic/audience.js';
 import { compareEntries } from '../logic/comparison.js';
@@ -21,53 +21,23 @@ import { ValueCells } from './value-cells.js';
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
 
-const POLL_S = 5;
-const PAGE = 200;
-const DELETED = 10_000;
-
 /** @param {string} at */
 function isFuture(at) {
   const when = parsePointInTime(at);
   return Boolean(when && 'ms' in when && when.ms > Date.now());
 }
 
-/** Loads the deletion records of keys that no longer exist. */
-async function deletions(ns, rows) {
-  if (rows.every(row => row.entries[1])) return new Map();
-  const { keys } = await api.deletedKeys(ns, DELETED);
-  return new Map(keys.map(one => [one.key, one]));
+/** Compares past and current values. `gone` has the deletion records of keys that no longer exist. */
+async function loadPointInTime(ns, at) {
+  const [{ entries, unknown, gray }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(api.orIfAbsent([]))]);
+  const lost = new Set(unknown);
+  const rows = compareEntries(entries, now.filter(one => !lost.has(one.key)));
+  const deleted = rows.every(row => row.entries[1]) ? [] : await api.allDeletedKeys(ns);
+  return { rows, unknown, grayThen: gray, gone: new Map(deleted.map(one => [one.key, one])) };
 }
 
-/**
- * Compares past and current values, and reloads after each release.
- * @return {{rows?: Row[], unknown?: string[], grayThen?: any, gone?: Map<string, any>, error?: any, refresh: () => void}}
- */
-function usePointInTime(ns, at) {
-  const { answer: newest, error: silent, refresh } = usePolled(() => api.releases(ns, 1).then(found => found.releases[0]?.number ?? 0), POLL_S, [ns]);
-  const [state, setState] = useState(/** @type {{of: string, rows?: Row[], unknown?: string[], grayThen?: any, gone?: Map<string, any>, error?: any}} */ ({ of: '' }));
-  const of = `${ns} ${at}`;
-  useEffect(() => {
-    if (newest === null || isFuture(at)) return undefined;
-    let left = false;
-    const look = async () => {
-      const [{ entries, unknown, gray }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(api.orIfAbsent([]))]);
-      const lost = new Set(unknown);
-      const rows = compareEntries(entries, now.filter(one => !lost.has(one.key)));
-      return { rows, unknown, grayThen: gray, gone: await deletions(ns, rows) };
-    };
-    look().then(found => left || setState({ of, ...found }), error => left || setState({ of, error }));
-    return () => { left = true; };
-  }, [of, newest]);
-  if (isFuture(at)) return { error: { status: 400 }, refresh };
-  return state.of === of ? { ...state, refresh } : { error: silent, refresh };
-}
-
-/** Explains why a point in time is unavailable. */
-function Unavailable({ error }) {
-  const known = { 400: 'past.future', 410: 'past.gone' }[error.status];
-  return html`<div class="banner ${known ? 'warn' : 'bad'}" id="no-past" role="alert">${known ? t(known) : error.message}
-    ${known === 'past.gone' && html`<span class="small">${error.message}</span>`}</div>`;
-}
+const Unavailable = ({ text, detail }) => html`<div class="banner warn" id="no-past" role="alert">${text}
+  ${detail && html`<span class="small">${detail}</span>`}</div>`;
 
 /** The gray releases that were active at that time. Their targets had other values than the table shows. */
 const GrayThen = ({ active, complete }) => html`${active.length > 0 && html`<div class="banner plain" id="gray-then"><ul class="changes">${active.map(release => html`<li key=${release.number}>
@@ -91,20 +61,22 @@ function Line({ ns, row, change, chosen, open, onChoose, onOpen }) {
 
 /** @param {{ns: string, at: string, gray: any[], mayWrite: boolean}} props `at`: the URL parameter; `gray`: the active gray releases */
 export function PointInTimeView({ ns, at, gray, mayWrite }) {
-  const { rows, unknown = [], grayThen, gone, error, refresh } = usePointInTime(ns, at);
+  const list = usePolledPerRelease(isFuture(at) ? null : () => loadPointInTime(ns, at), [ns], [at]);
+  const { answer, error, refresh } = list;
+  const { rows = [], unknown = [], grayThen, gone } = answer ?? {};
   const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
   const [open, setOpen] = useState('');
   const [whole, setWhole] = useState(false);
-  const [shown, setShown] = useState(PAGE);
-  if (error) return html`<${Unavailable} error=${error} />`;
-  if (!rows) return html`<${Skeleton} />`;
+  const different = rows.filter(row => row.differs);
+  const then = rows.filter(row => row.entries[0]);
+  const page = usePage(whole ? then : different, [whole]);
+  if (isFuture(at) || error?.status === 400) return html`<${Unavailable} text=${t('past.future')} />`;
+  if (error?.status === 410) return html`<${Unavailable} text=${t('past.gone')} detail=${error.message} />`;
+  if (!answer) return html`<${ListState} ...${list} />`;
   const when = parsePointInTime(at);
   const time = when && 'release' in when ? t('past.release', { n: when.release }) : formatZonedTime(when?.ms);
-  const different = rows.filter(row => row.differs);
   const picked = different.filter(row => chosen.has(row.key));
   const back = picked.length ? picked : different;
-  const then = rows.filter(row => row.entries[0]);
-  const listed = whole ? then : different;
   const flip = key => setChosen(old => {
     const next = new Set(old);
     if (!next.delete(key)) next.add(key);
@@ -123,10 +95,10 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
     <${GrayThen} ...${grayThen} />
     ${gray.map(release => html`<${ActiveGrayWarning} key=${release.number} release=${release} />`)}
     ${unknown.length > 0 && html`<div class="banner warn" role="alert">${t('past.unknown', { keys: unknown.map(escapeInvisible).join(', ') })}</div>`}
-    ${listed.length > 0 && html`<div class="scroll" tabindex="0" role="group" aria-label=${t('past.label')}><table id="then" class="sides-table">
+    ${page.rows.length > 0 && html`<div class="scroll" tabindex="0" role="group" aria-label=${t('past.label')}><table id="then" class="sides-table">
       <thead><tr><th scope="col"><span class="unseen">${t('drafts.choose')}</span></th><th scope="col">${t('keys.key')}</th><th scope="col">${t('past.then')}</th>
         <th scope="col">${t('past.now')}</th><th scope="col">${t('past.since')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
-      <tbody>${listed.slice(0, shown).map(row => html`<${Line} key=${row.key} ns=${ns} row=${row} change=${row.entries[1] ?? gone?.get(row.key)} chosen=${chosen.has(row.key)}
+      <tbody>${page.rows.map(row => html`<${Line} key=${row.key} ns=${ns} row=${row} change=${row.entries[1] ?? gone?.get(row.key)} chosen=${chosen.has(row.key)}
         open=${open === row.key} onChoose=${mayWrite && (() => flip(row.key))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} />`)}</tbody></table></div>`}
-    ${listed.length > shown && html`<p><button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}`;
+    <${Pager} ...${page} />`;
 }

@@ -3,12 +3,12 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { KeyName } from '../components/key-name.js';
+import { ListState, usePolledPage } from '../components/list.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { ShortChange } from '../components/value.js';
 import { cachedChanges } from '../home/release-summary.js';
 import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
-import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
@@ -43,8 +43,9 @@ const Changes = ({ changes }) => changes.map(({ key, kind, before, after }) => h
 
 /** Shown for the latest release only, because later releases supersede a report. */
 function ReleaseDelivery({ ns, zxid }) {
-  const delivery = useDelivery(ns, zxid);
-  return delivery && html`<${DeliveryProgress} counts=${delivery} latency=${delivery.latencyMicros} /><${InstanceTable} clients=${delivery.clients} />`;
+  const { answer: delivery, error } = useDelivery(ns, zxid);
+  if (!delivery) return html`<${ListState} error=${error} optional />`;
+  return html`<${DeliveryProgress} counts=${delivery} latency=${delivery.latencyMicros} /><${InstanceTable} clients=${delivery.clients} />`;
 }
 
 function ReleaseDetails({ ns, n, newest }) {
@@ -88,15 +89,17 @@ function RolloutRow({ ns, rollout, timeMs, mayWrite, onChanged }) {
     ${open && html`<tr><td colspan="6"><${RolloutPanel} expanded ns=${ns} summary=${rollout} mayWrite=${mayWrite} onChanged=${onChanged} /></td></tr>`}`;
 }
 
-async function loadPage(ns, before) {
-  const [page, rollouts] = await Promise.all([api.releases(ns, SHOWN, before), api.rollouts(ns)]);
-  return { ...page, rollouts };
+/** Loads the releases, gray release events and rollouts before a release. A cursor has its number and its time. */
+async function loadPage(ns, before = { number: undefined, timeMs: Infinity }) {
+  const [{ releases, grayEvents = [], next }, rollouts] = await Promise.all([api.releases(ns, SHOWN, before.number), api.rollouts(ns)]);
+  const fromMs = next ? releases.at(-1)?.timeMs ?? 0 : 0;
+  const rows = withRollouts(withGrayEvents(releases, grayEvents), rollouts, { fromMs, toMs: before.timeMs });
+  return { rows, newest: before.number ? null : releases[0], next: next && { number: next, timeMs: fromMs } };
 }
 
 export function Releases({ ns, mayWrite }) {
-  /** For each page after the first, the release number and the time at which it begins. */
-  const [before, setBefore] = useState(/** @type {{number: number, timeMs: number}[]} */ ([]));
-  const { answer, error, refresh } = usePolled(() => loadPage(ns, before.at(-1)?.number), POLL_S, [ns, before.at(-1)]);
+  const list = usePolledPage(before => loadPage(ns, before), POLL_S, [ns]);
+  const { answer, refresh } = list;
   const open = Number(route.value.query.get('release'));
   const undo = Number(route.value.query.get('undo'));
   useEffect(() => {
@@ -104,15 +107,11 @@ export function Releases({ ns, mayWrite }) {
     setQuery({ undo: '' }, true);
     confirmChange(rollbackOf(ns, undo, refresh));
   }, [undo, mayWrite]);
-  if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
-  if (!answer) return html`<${Skeleton} />`;
-  const fromMs = answer.next ? answer.releases.at(-1)?.timeMs ?? 0 : 0;
-  const rows = withRollouts(withGrayEvents(answer.releases, answer.grayEvents ?? []), answer.rollouts, { fromMs, toMs: before.at(-1)?.timeMs ?? Infinity });
-  if (!rows.length) return html`<p class="empty">${t('releases.none')}</p>`;
+  if (!answer?.rows.length) return html`<${ListState} ...${list} empty=${t('releases.none')} />`;
   return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.releases')}><table id="releases" class="stacked">
     <thead><tr><th scope="col" class="num">${t('releases.number')}</th><th scope="col">${t('releases.when')}</th><th scope="col">${t('releases.who')}</th>
       <th scope="col">${t('releases.keys')}</th><th scope="col">${t('releases.why')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
-    <tbody>${rows.map(release => (release.summary
+    <tbody>${answer.rows.map(release => (release.summary
       ? html`<${RolloutRow} key=${`rollout ${release.summary.number}`} ns=${ns} rollout=${release.summary} timeMs=${release.timeMs} mayWrite=${mayWrite} onChanged=${refresh} />`
       : release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
@@ -121,9 +120,7 @@ export function Releases({ ns, mayWrite }) {
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => confirmChange(rollbackOf(ns, release.number, refresh))}>${t('releases.undo')}</button>`}
           <button type="button" class="plain" aria-expanded=${String(open === release.number)} aria-label=${`${t('releases.see')} ${release.number}`}
           onClick=${() => setQuery({ release: open === release.number ? '' : release.number }, true)}>${t('releases.see')}</button></td></tr>
-      ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${release === answer.releases[0] && !before.length} /></td></tr>`}`))}</tbody>
+      ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${release === answer.newest} /></td></tr>`}`))}</tbody>
   </table></div>
-  ${(before.length > 0 || answer.next) && html`<div class="row">
-    <button type="button" disabled=${!before.length} onClick=${() => setBefore(before.slice(0, -1))}>${t('page.previous')}</button>
-    <button type="button" disabled=${!answer.next} onClick=${() => setBefore([...before, { number: answer.next, timeMs: fromMs }])}>${t('page.next')}</button></div>`}`;
+  <${ListState} ...${list} />`;
 }

@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
+import { ListState } from '../components/list.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { signInErrorKey } from '../logic/access.js';
@@ -44,7 +45,7 @@ function ClusterSignInDialog({ name, address, onClose, onDone }) {
 
 /** Sign-in and sign-out controls for each remote cluster, or its error. */
 export function RemoteClusters() {
-  const { answer, refresh } = usePolled(loadClusters, POLL_S);
+  const { answer, error: failure, refresh } = usePolled(loadClusters, POLL_S);
   const [door, setDoor] = useState('');
   useEffect(() => { if (answer) remoteClusters.value = answer; }, [answer]);
   const open = remoteClusters.value.find(one => one.name === door);
@@ -53,5 +54,6 @@ export function RemoteClusters() {
   return html`${remoteClusters.value.map(({ name, identity, error }) => (error ? html`<div class="banner warn" role="status" key=${name}>${error.message}</div>`
     : identity?.signedIn ? html`<span class="quiet" key=${name}>${t('clusters.as', { user: identity.name, name })} <button type="button" class="plain" onClick=${() => leave(name)}>${t('account.leave')}</button></span>`
       : identity?.signInRequired && html`<button type="button" class="enter" key=${name} onClick=${() => setDoor(name)}>${t('clusters.enter', { name })}</button>`))}
+    <${ListState} answer=${answer} error=${failure} refresh=${refresh} optional />
     ${open && html`<${ClusterSignInDialog} ...${open} onClose=${close} onDone=${() => { close(); refresh(); }} />`}`;
 }

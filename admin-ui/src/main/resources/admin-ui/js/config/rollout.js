@@ -4,6 +4,7 @@ import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
+import { Pager, usePage } from '../components/list.js';
 import { Skeleton } from '../components/skeleton.js';
 import { contentOf } from '../components/value.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
@@ -23,7 +24,6 @@ import { applicationNames, Coverage, describePlan, RolloutCause, rolloutName, Ro
 
 const RUNNING_POLL_S = 1;
 const IDLE_POLL_S = 3;
-const INSTANCES_SHOWN = 200;
 const NAMES_SHOWN = 20;
 
 /** The icon and the delivery state whose color each instance state uses, problems first. */
@@ -80,14 +80,14 @@ const AwaitingInstances = ({ ns, rollout: { total, allowUnverified } }) => html`
     <a href=${`${namespaceUrl(ns)}?tab=clients`}>${t('start.instance')}</a>`}</p>`;
 
 function Instances({ instances }) {
-  const shown = [...instances]
-    .sort((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)).slice(0, INSTANCES_SHOWN);
-  return html`<ul class="rollout-instances" tabindex="0" aria-label=${t('delivery.clients')}>${shown.map(({ application, instance, state, key = '', reason }) => {
+  const page = usePage(instances
+    .toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state) || (naturalSortKey(a.instance) < naturalSortKey(b.instance) ? -1 : 1)));
+  return html`<ul class="rollout-instances" tabindex="0" aria-label=${t('delivery.clients')}>${page.rows.map(({ application, instance, state, key = '', reason }) => {
     const [icon, color] = STATES[state] ?? STATES.pending;
     return html`<li key=${`${application} ${instance}`} title=${application}><span>${escapeInvisible(instance)}</span> <span class="state ${color}"><${Icon} name=${icon} />${t(`rollout.instance.${state}`)}</span>
       ${reason && html` <span class="small"><${Reason} name=${key} text=${reason} /></span>`}</li>`;
   })}</ul>
-  ${instances.length > shown.length && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(shown.length), total: formatNumber(instances.length) })}</p>`}`;
+  <${Pager} ...${page} />`;
 }
 
 /**

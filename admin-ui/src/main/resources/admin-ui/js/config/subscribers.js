@@ -1,7 +1,7 @@
 // The subscribers of a namespace and the delivery status of its latest change.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState } from '../components/list.js';
 import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { route, setQuery } from '../state.js';
@@ -11,9 +11,9 @@ import { DeliveryProgress, InstanceTable } from './delivery.js';
 const POLL_S = 3;
 
 export function Subscribers({ ns, example }) {
-  const { answer, error } = usePolled(() => api.clientsOf(ns), POLL_S, [ns]);
-  if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
-  if (!answer) return html`<${Skeleton} />`;
+  const list = usePolled(() => api.clientsOf(ns), POLL_S, [ns]);
+  const { answer } = list;
+  if (!answer) return html`<${ListState} ...${list} />`;
   const behind = route.value.query.get('behind') === '1';
   const clients = answer.clients.filter(client => !behind || client.state !== 'applied');
   return html`<${DeliveryProgress} counts=${answer} />

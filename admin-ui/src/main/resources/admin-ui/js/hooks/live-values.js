@@ -13,12 +13,13 @@ const RETRY_MS = 2000;
 const STREAM_CHECK_S = 10;
 
 /** Retries after network and 5xx errors. Client errors are thrown. */
-async function retry(load, signal) {
+async function retry(load, signal, onOutage) {
   for (;;) {
     try {
       return await load(signal);
     } catch (e) {
       if (signal.aborted || e.status < 500) throw e;
+      onOutage?.(e);
     }
     await new Promise(resolve => setTimeout(resolve, RETRY_MS));
     signal.throwIfAborted();
@@ -31,15 +32,16 @@ async function retry(load, signal) {
  * @param onRead called with the response and the changes that arrived during the request
  * @param onChanges called for every batch of changes
  * @param onRefusal called with the error, or null after a successful load
+ * @param onOutage called with each error that is retried
  */
-function keepInSync(ns, { read, onRead, onChanges, onRefusal }) {
+function keepInSync(ns, { read, onRead, onChanges, onRefusal, onOutage = /** @type {any} */ (null) }) {
   /** @type {{stop: AbortController, since: any[]}|null} */
   let reading = null;
   const refresh = async () => {
     reading?.stop.abort();
     const currentRead = { stop: new AbortController(), since: [] };
     reading = currentRead;
-    const answer = await retry(read, currentRead.stop.signal).catch(e => e);
+    const answer = await retry(read, currentRead.stop.signal, onOutage).catch(e => e);
     if (reading !== currentRead) return;
     reading = null;
     onRefusal(answer instanceof Error ? answer : null);
@@ -84,6 +86,7 @@ export function useKeys(ns) {
         setRefusal({ ns, error });
         if (error?.status === 403) setState({ ns, names: null });
       },
+      onOutage: error => setRefusal({ ns, error }),
       onChanges: changes => {
         details.value = withChanges(details.peek().byKey, changes);
         setState(old => {

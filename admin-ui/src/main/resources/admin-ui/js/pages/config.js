@@ -2,13 +2,13 @@
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState } from '../components/list.js';
 import { pendingChange } from '../config/change.js';
 import { NewKeyDialog, NewNamespaceDialog } from '../config/create-dialogs.js';
 import { KeyTree } from '../config/key-tree.js';
 import { KeyView } from '../config/key-view.js';
 import { NamespaceView } from '../config/namespace-view.js';
-import { colorOf, lastNamespace, loadNamespaces, namespaceOf, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
+import { colorOf, lastNamespace, loadNamespaces, namespaceOf, namespacesError, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
 import { loadWhenIdle } from '../editor/preload.js';
 import { useKeys, useStreamCheck } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
@@ -43,13 +43,13 @@ function Sidebar({ ns, namespaces, names, refusal, selected, nsState, onNewNames
         aria-label=${t('key.new')}><${Icon} name="plus" /></button>`}
     </div>
     ${shown ? html`<${KeyTree} key=${ns} names=${shown} filter=${filter} selected=${selected} nsState=${nsState} onSelect=${key => go([ns, key])} />`
-      : refusal ? html`<p class="empty">${refusal.message}</p>` : ns && html`<div class="tree"><${Skeleton} /></div>`}
+      : ns && html`<div class="tree"><${ListState} error=${refusal} /></div>`}
   </aside>`;
 }
 
 function NoNamespaces({ namespaces, onNewNamespace }) {
   const may = usePermission('administer', 'config:').some;
-  if (!namespaces) return html`<${Skeleton} />`;
+  if (!namespaces) return html`<${ListState} error=${namespacesError.value} refresh=${loadNamespaces} />`;
   return html`<div class="empty"><h1>${t('config.title')}</h1><p>${t(may ? 'config.first' : 'config.nothing')}</p>
     ${may && html`<button class="primary" onClick=${onNewNamespace}><${Icon} name="plus" />${t('namespace.new')}</button>`}</div>`;
 }

@@ -11,10 +11,6 @@ import { link, route, setTheme, theme } from '../state.js';
 
 /** @typedef {import('./sources.js').Hit} Hit */
 
-const EACH = 6;
-/** Maximum number of namespaces searched for drafts. */
-const SEARCHED = 20;
-
 /**
  * Permission checks, cached until the page is reloaded. The server still checks each action.
  * @type {Map<string, Promise<import('../logic/access.js').Decision>>}
@@ -35,34 +31,38 @@ const ENGLISH = { key: 'new key', draft: 'publish draft', lock: 'release lock' }
 
 const where = (address, query) => () => { location.hash = withQuery(address, query); };
 
-/** @param {[Hit, verb: string, target: string][]} hits @return {Promise<Hit[]>} */
-async function allowed(hits) {
-  const answers = await Promise.all(hits.slice(0, EACH).map(([, verb, target]) => may(verb, target)));
-  return hits.filter((_, i) => answers[i]).map(([hit]) => hit);
+/** Each check is a request, so it stops when it has enough. @param {number} wanted @param {[Hit, verb: string, target: string][]} hits */
+async function allowed(wanted, hits) {
+  const found = [];
+  for (const [hit, verb, target] of hits) if (found.length < wanted && await may(verb, target)) found.push(hit);
+  return found;
 }
 
 /**
  * Action providers. Each runs only if a search word matches the action's name.
- * @type {Record<string, (fits: (text: string) => boolean, words: string) => Promise<Hit[]>>}
+ * @type {Record<string, (fits: (text: string) => boolean, words: string, signal: AbortSignal) => Promise<[Hit, verb: string, target: string][]>>}
  */
 const BY_NAME = {
   async key(fits, words) {
     const here = route.value.page === 'config' && route.value.rest[0] || lastNamespace();
     const all = (await api.namespaces()).namespaces.map(one => one.name).sort((a, b) => Number(b === here) - Number(a === here));
-    return allowed((words ? all : all.slice(0, 1)).map(ns => /** @type {[Hit, string, string]} */ ([
-      { icon: 'plus', text: t('do.key', { name: ns }), more: '', act: where(link('config', ns), { new: 'key' }) }, 'write', `config:${ns}`])).filter(([hit]) => fits(hit.text)));
+    return (words ? all : all.slice(0, 1)).map(ns => /** @type {[Hit, string, string]} */ ([
+      { icon: 'plus', text: t('do.key', { name: ns }), more: '', act: where(link('config', ns), { new: 'key' }) }, 'write', `config:${ns}`])).filter(([hit]) => fits(hit.text));
   },
-  async draft(fits) {
-    const { namespaces } = await api.namespaces();
-    const drafts = await Promise.all(namespaces.slice(0, SEARCHED).map(async one => (await api.drafts(one.name)).drafts
-      .filter(draft => !draft.outdated && (!one.review || draft.approvedBy)).map(draft => [one.name, draft.key])));
-    return allowed(drafts.flat().map(([ns, key]) => /** @type {[Hit, string, string]} */ ([
-      { icon: 'publish', text: t('do.draft', { name: `${ns}/${key}` }), more: '', act: where(link('config', ns), { tab: 'drafts', draft: key }) }, 'write', keyTarget(ns, key)])).filter(([hit]) => fits(hit.text)));
+  async draft(fits, words, signal) {
+    const ready = [];
+    for (const { name, review } of (await api.namespaces()).namespaces) {
+      signal.throwIfAborted(); // one request at a time, so that the next keystroke ends the search
+      const { drafts } = await api.drafts(name);
+      ready.push(...drafts.filter(draft => !draft.outdated && (!review || draft.approvedBy)).map(draft => [name, draft.key]));
+    }
+    return ready.map(([ns, key]) => /** @type {[Hit, string, string]} */ ([
+      { icon: 'publish', text: t('do.draft', { name: `${ns}/${key}` }), more: '', act: where(link('config', ns), { tab: 'drafts', draft: key }) }, 'write', keyTarget(ns, key)])).filter(([hit]) => fits(hit.text));
   },
   async lock(fits) {
     const { locks } = await api.locks('waiting', 1000, 1);
-    return allowed(locks.filter(lock => lock.held).map(lock => /** @type {[Hit, string, string]} */ ([
-      { icon: 'locks', text: t('do.lock', { name: lock.name }), more: '', act: where(link('locks', lock.path), { take: 1 }) }, 'administer', `path:${lock.path}`])).filter(([hit]) => fits(hit.text)));
+    return locks.filter(lock => lock.held).map(lock => /** @type {[Hit, string, string]} */ ([
+      { icon: 'locks', text: t('do.lock', { name: lock.name }), more: '', act: where(link('locks', lock.path), { take: 1 }) }, 'administer', `path:${lock.path}`])).filter(([hit]) => fits(hit.text));
   },
 };
 
@@ -75,10 +75,10 @@ const forThisPage = words => [
   ...(me.value?.name ? [{ icon: 'users', text: t('account.leave'), more: me.value.name, act: confirmSignOut }] : []),
 ];
 
-/** Returns the matching actions, or the most common ones for an empty query. @param {string} words @return {Promise<Hit[]>} */
-export async function findActions(words) {
+/** Returns the matching actions, or the most common ones for an empty query. @param {string} words @param {number} wanted @param {AbortSignal} signal @return {Promise<Hit[]>} */
+export async function findActions(words, wanted, signal) {
   const asked = Object.keys(BY_NAME).filter(name => (words ? words.split(/\s+/).some(word => matches(word, ENGLISH[name], t(`do.${name}`, { name: '' }))) : name === 'key'));
-  const named = await Promise.all(asked.map(name => BY_NAME[name](text => matchesAllWords(words, ENGLISH[name], text), words)
-    .catch(() => []))); // no results without permission
-  return [...named.flat(), ...forThisPage(words).filter(hit => matchesAllWords(words, hit.text, hit.more))];
+  const named = await Promise.all(asked.map(name => BY_NAME[name](text => matchesAllWords(words, ENGLISH[name], text), words, signal)
+    .catch(e => { if (e.status === 403) return []; throw e; })));
+  return [...await allowed(wanted, named.flat()), ...forThisPage(words).filter(hit => matchesAllWords(words, hit.text, hit.more))];
 }

@@ -1,6 +1,7 @@
 // The search palette, opened with Ctrl-K, a slash or the header button.
 import { html, signal, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { Icon } from '../components/icon.js';
+import { ListState, useCursor } from '../components/list.js';
 import { useReveal } from '../components/value.js';
 import { useNamespaces } from '../config/namespaces.js';
 import { formatNumber, t } from '../i18n.js';
@@ -31,16 +32,24 @@ export function Search() {
   return open.value && html`<${Palette} onClose=${() => { open.value = false; }} />`;
 }
 
-/** Returns search results incrementally. */
+/** @type {import('./sources.js').Results} */
+const NOTHING = { groups: [], more: false, done: false };
+
+/** Returns a page of search results incrementally. `stale` marks those of an earlier search, which stay until new ones arrive. */
 function useHits(words) {
-  const [state, setState] = useState(/** @type {{words: string, groups: import('./sources.js').Group[], done: boolean}} */ ({ words: '', groups: [], done: true }));
+  const { cursor: page = 0, paging } = useCursor([words]);
+  const [attempt, setAttempt] = useState(0);
+  const search = `${attempt} ${page} ${words}`;
+  const [state, setState] = useState({ search, ...NOTHING });
   useEffect(() => {
     const stop = new AbortController();
-    const timer = setTimeout(() => searchAll(words, stop.signal, (groups, done) => setState({ words, groups, done })), words ? DEBOUNCE_MS : 0);
+    const timer = setTimeout(() => searchAll(words, page, stop.signal, results => setState({ search, ...results })), words ? DEBOUNCE_MS : 0);
     return () => { clearTimeout(timer); stop.abort(); };
-  }, [words]);
-  // keep the previous results until new ones arrive, unless the query was cleared
-  return words || state.words === words ? { ...state, done: state.done && state.words === words } : { groups: [], done: true };
+  }, [search]);
+  const stale = state.search !== search;
+  const { more, done, error } = stale ? NOTHING : state;
+  const groups = stale && !words ? [] : state.groups;
+  return { groups, stale, done, error, refresh: () => setAttempt(attempt + 1), ...paging(more ? page + 1 : undefined) };
 }
 
 function Palette({ onClose }) {
@@ -49,31 +58,41 @@ function Palette({ onClose }) {
   const [at, setAt] = useState(0);
   const [revealed, reveal] = useReveal(t('search.found'));
   const namespaces = useNamespaces();
-  const { groups, done } = useHits(text.trim());
+  /** Set by an Enter that preceded the results of its query. */
+  const [entered, setEntered] = useState(false);
+  const words = text.trim();
+  const { groups, stale, done, ...list } = useHits(words);
   const hits = groups.flatMap(group => group.hits);
-  const chosen = Math.min(at, hits.length - 1);
+  const chosen = stale ? -1 : Math.min(at, hits.length - 1);
   useEffect(() => { dialog.current.showModal(); dialog.current.querySelector('input').focus(); }, []);
   useEffect(() => { dialog.current.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' }); }, [chosen]);
+  useEffect(() => { if (stale) { setAt(0); dialog.current.querySelector('input').focus(); } }, [stale]); // also after turning the page
   const go = hit => {
     dialog.current.close();
     if (hit.act) hit.act();
     else location.hash = hit.href;
   };
+  useEffect(() => {
+    if (!entered || !done) return;
+    setEntered(false);
+    if (!list.error && hits[0] && !hits[0].guess) go(hits[0]);
+  }, [entered, done]);
   const onKey = event => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step && hits.length) {
+    if (step && hits[chosen]) {
       event.preventDefault();
       setAt((chosen + step + hits.length) % hits.length);
-    } else if (event.key === 'Enter' && hits[chosen]) {
+    } else if (event.key === 'Enter' && !event.isComposing) {
       event.preventDefault();
-      go(hits[chosen]);
+      if (hits[chosen] && event.target.value === text) go(hits[chosen]);
+      else setEntered(true);
     }
   };
   let i = 0;
   return html`<dialog class="search" ref=${dialog} aria-label=${t('search.title')} onClose=${onClose} onClick=${e => e.target === dialog.current && dialog.current.close()}>
     <input type="text" role="combobox" aria-expanded="true" aria-controls="found" aria-autocomplete="list" aria-label=${t('search.title')}
       aria-activedescendant=${hits[chosen] ? `hit-${chosen}` : undefined} placeholder=${t('search.what')} value=${text} autocomplete="off" spellcheck=${false}
-      onInput=${e => { setText(e.target.value); setAt(0); }} onKeyDown=${onKey} />
+      onInput=${e => { setText(e.target.value); setEntered(false); }} onKeyDown=${onKey} />
     <div class="found" id="found" role="listbox" aria-label=${t('search.found')} tabindex="-1">
       ${groups.map(group => html`<div role="group" aria-label=${t(`search.${group.name}`)} key=${group.name}><h3 aria-hidden="true">${t(`search.${group.name}`)}</h3>
         ${group.hits.map(hit => {
@@ -82,8 +101,8 @@ function Palette({ onClose }) {
             <${Icon} name=${hit.icon} /><span class="cut">${escapeInvisible(hit.text)}</span><span class="quiet cut">${escapeInvisible((revealed && hit.unmasked) || hit.more || '')}</span></div>`;
         })}</div>`)}
     </div>
+    <${ListState} ...${list} answer=${!list.error && (done || !words || hits.length > 0)}
+      empty=${words ? done && hits.every(hit => hit.guess) && t('search.none', { n: formatNumber(namespaces?.length ?? 0) }) : t('search.hint')} />
     ${hits.some(hit => hit.unmasked) && html`<p class="actions">${reveal}</p>`}
-    ${(hits.every(hit => hit.guess) || !text.trim()) && html`<p class="empty" role="status">${!text.trim() ? t('search.hint') : done
-      ? t('search.none', { n: formatNumber(namespaces?.length ?? 0) }) : t('loading')}</p>`}
   </dialog>`;
 }

@@ -11,7 +11,9 @@ import { link } from '../state.js';
 
 /** A link or an action. `unmasked` is set if `more` hides a secret, and `guess` if it may not exist. @typedef {{icon: string, text: string, more: string, unmasked?: string, guess?: boolean, href?: string, act?: () => void}} Hit */
 /** @typedef {{name: string, hits: Hit[]}} Group */
+/** One page. `more`: whether another follows; `error`: the failure of a source. @typedef {{groups: Group[], more: boolean, done: boolean, error?: Error}} Results */
 
+/** Results per source and page. */
 const EACH = 8;
 const KEYS = 20;
 /** The server masks the secrets of a property that it has found by name, so nothing remains to reveal. */
@@ -20,7 +22,7 @@ const SERVER_MASK = '******';
 const pages = words => ['home', 'config', 'locks', 'sessions', 'tree', ...(me.value?.signInRequired ? ['access'] : [])]
   .filter(page => matchesAllWords(words, page, t(`nav.${page}`))).map(page => ({ icon: page, text: t(`nav.${page}`), more: '', href: link(page) }));
 
-const keys = async (words, signal) => (await api.search(words, KEYS, signal)).found.map(one => {
+const keys = async (words, wanted, signal) => (await api.search(words, wanted, signal)).found.map(one => {
   const masked = maskSearchResult(one.key, one.text, one.line);
   const description = !one.line && !matchesAllWords(words, `${one.namespace}/${one.key}`) && one.description;
   return {
@@ -57,7 +59,7 @@ const maySeeUsers = async () => me.value?.signInRequired && (await api.explain('
 const users = async words => (await maySeeUsers() ? (await api.users()).users : []).filter(one => matchesAllWords(words, one.name))
   .map(one => ({ icon: 'users', text: one.name, more: one.roles.join(', '), href: link('access', 'users') }));
 
-const actions = async words => (await import('./actions.js')).findActions(words);
+const actions = async (words, wanted, signal) => (await import('./actions.js')).findActions(words, wanted, signal);
 
 const SOURCES = Object.entries({ pages, namespaces, keys, locks, services, sessions, users, actions });
 
@@ -68,19 +70,30 @@ const isMeant = (words, { name, hits }) => name === 'actions' && hits.some(hit =
  * Searches all sources and reports results as they arrive. An empty query returns only actions. Sources that the user may not read return
  * nothing.
  * @param {string} words
+ * @param {number} page starting at 0
  * @param {AbortSignal} signal
- * @param {(groups: Group[], done: boolean) => void} onResults
+ * @param {(results: Results) => void} onResults
  */
-export async function searchAll(words, signal, onResults) {
+export async function searchAll(words, page, signal, onResults) {
   /** @type {Map<string, Hit[]>} */
   const all = new Map(SOURCES.map(([name]) => [name, []]));
+  let more = false;
+  let error;
   const groups = () => [...all].filter(([, hits]) => hits.length).map(([name, hits]) => ({ name, hits }))
     .sort((a, b) => Number(isMeant(words, b)) - Number(isMeant(words, a)));
+  const report = done => signal.aborted || onResults({ groups: groups(), more, done, error });
   await Promise.all(SOURCES.filter(([name]) => words || name === 'actions').map(async ([name, look]) => {
-    const hits = await Promise.resolve(look(words, signal)).catch(() => []);
-    all.set(name, hits.slice(0, name === 'keys' ? KEYS : EACH));
-    if (!signal.aborted) onResults(groups(), false);
+    const size = name === 'keys' ? KEYS : EACH;
+    const end = (page + 1) * size;
+    try {
+      const hits = await look(words, end + 1, signal);
+      all.set(name, hits.slice(end - size, end));
+      more ||= hits.length > end;
+    } catch (e) {
+      if (e.status !== 403) error ??= e;
+    }
+    report(false);
   }));
-  if (words && !groups().length) all.set('locks', [{ ...historyLink(words), icon: 'locks', more: '', guess: true }]);
-  if (!signal.aborted) onResults(groups(), true);
+  if (words && !error && !groups().length) all.set('locks', [{ ...historyLink(words), icon: 'locks', more: '', guess: true }]);
+  report(true);
 }

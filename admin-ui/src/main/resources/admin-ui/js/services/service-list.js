@@ -3,6 +3,7 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
+import { ListState, Pager, RestInTree, usePage } from '../components/list.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { matches } from '../logic/filter.js';
@@ -14,8 +15,6 @@ const POLL_S = 5;
 const INSTANCES_MAX = 1000;
 const LAYOUTS = { CURATOR: 'Curator', DUBBO: 'Dubbo', GROUP: 'Latchkey' };
 
-const Truncation = ({ shown, total }) => shown < total && html`<p class="quiet">${t('locks.cut', { shown: formatNumber(shown), total: formatNumber(total) })}</p>`;
-
 function Metadata({ entries }) {
   const all = Object.entries(entries);
   return all.length === 0 ? '–' : html`<details><summary>${t('services.entries', { n: formatNumber(all.length) })}</summary>
@@ -24,18 +23,20 @@ function Metadata({ entries }) {
 
 /** Loads the instances of one service while it is expanded. */
 function Instances({ name, path }) {
-  const { answer, error, at } = usePolled(() => api.services({ name, instances: INSTANCES_MAX }), POLL_S, [name]);
-  const service = answer?.services.find(one => one.path === path);
-  if (!service) return html`<p class="quiet">${error?.message ?? t('loading')}</p>`;
+  const list = usePolled(() => api.services({ name, instances: INSTANCES_MAX }), POLL_S, [name]);
+  const { answer, at } = list;
+  const { instances = [], count = 0 } = answer?.services.find(one => one.path === path) ?? {};
+  const page = usePage(instances);
+  if (!answer) return html`<${ListState} ...${list} />`;
   return html`<table class="registrations">
     <thead><tr><th scope="col">${t('services.address')}</th><th scope="col">${t('sessions.id')}</th><th scope="col">${t('services.registered')}</th>
       <th scope="col">${t('services.metadata')}</th></tr></thead>
-    <tbody>${service.instances.map(one => html`<tr key=${`${one.session} ${one.sinceMs} ${one.address}`}>
+    <tbody>${page.rows.map(one => html`<tr key=${`${one.session} ${one.sinceMs} ${one.address}`}>
       <th scope="row" class="mono whole">${escapeInvisible(one.address) || '–'}</th>
       <td class="mono">${one.session ? html`<a href=${`${link('sessions')}?filter=${one.session}`}>${one.session}</a>` : t('services.persistent')}</td>
       <td class="whole"><${Age} ms=${one.sinceMs} now=${answer.nowMs} at=${at} /></td>
       <td><${Metadata} entries=${one.metadata} /></td></tr>`)}</tbody>
-  </table><${Truncation} shown=${service.instances.length} total=${service.count} />`;
+  </table><${Pager} ...${page} /><${RestInTree} shown=${instances.length} total=${count} path=${path} />`;
 }
 
 function Service({ service }) {
@@ -51,16 +52,19 @@ function Service({ service }) {
 
 /** Renders nothing while no service is registered or none matches the page's filter. */
 export function ServiceList({ filter }) {
-  const { answer } = usePolled(() => api.services({}), POLL_S);
+  const list = usePolled(() => api.services({}), POLL_S);
+  const { answer } = list;
   const shown = answer?.services.filter(one => matches(filter, one.name, one.path)) ?? [];
+  const page = usePage(shown, [filter]);
+  if (!answer) return html`<${ListState} ...${list} optional />`;
   return shown.length > 0 && html`<section class="panel scroll" id="services" tabindex="0" aria-label=${t('services.title')}>
     <h2>${t('services.title')} <span class="quiet">${formatNumber(answer.total)}</span></h2>
     <table>
       <thead><tr><th scope="col">${t('services.name')}</th><th scope="col">${t('services.instances')}</th><th scope="col">${t('services.layout')}</th>
         <th scope="col">${t('tree.path')}</th></tr></thead>
-      <tbody>${shown.map(one => html`<${Service} key=${`${one.layout} ${one.path}`} service=${one} />`)}</tbody>
+      <tbody>${page.rows.map(one => html`<${Service} key=${`${one.layout} ${one.path}`} service=${one} />`)}</tbody>
     </table>
-    <${Truncation} shown=${answer.services.length} total=${answer.total} />
+    <${Pager} ...${page} />
     ${!answer.complete && html`<p class="quiet">${t('services.incomplete')}</p>`}
   </section>`;
 }

@@ -424,7 +424,7 @@ class ConfirmationsIT extends BrowserTestBase {
         subscribe("paged");
         open("config/paged");
         browser.see("#keys tbody tr:last-child", "item-199");
-        browser.click("#pages button", "Next");
+        browser.click(".pager button", "Next");
         browser.see("#keys tbody tr:first-child", "item-200");
         browser.see("#keys button[title='Edit item-229']", "1");
 

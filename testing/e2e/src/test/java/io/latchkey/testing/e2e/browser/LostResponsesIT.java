@@ -206,7 +206,7 @@ class LostResponsesIT extends BrowserTestBase {
                   ? Promise.reject(new TypeError('Failed to fetch'))
                   : real(address, options);
                 """);
-        browser.see("#panel-compare .banner.bad");
+        browser.see(".banner.foot", "may be out of date");
     }
 
     @Test

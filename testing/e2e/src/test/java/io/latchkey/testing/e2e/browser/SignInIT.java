@@ -603,10 +603,12 @@ class SignInIT extends BrowserTestBase {
         for (String namespace : List.of("web-dev", "web-prod")) {
             ann.publishTogether(namespace, List.of("ui/theme", "db/url"));
         }
-        ann.send("PUT", "access/roles/web", "{'rules': ['read web-dev/', 'read web-prod/ui/']}");
+        ann.send("PUT", "access/roles/web", "{'rules': ['read web-dev/', 'write web-dev/', 'read web-prod/ui/']}");
         putUser("wes", PASSWORD, "web");
         openAs("wes", PASSWORD, "config/web-prod?tab=compare");
         browser.see("#panel-compare .banner.warn", "only part of web-prod");
+        browser.see(".copy-to", "web-dev");
+        browser.awaitAbsent("button.mirror", ""); // it would delete db/url, which only looks absent from web-prod
         browser.click("#export");
         browser.see("dialog .banner.warn", "only part of web-prod");
         browser.awaitAbsent(".banner.warn", "web-dev");

@@ -1,24 +1,24 @@
-import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.js";import{ao as D,P as p,cu as $e,t as o,b4 as j,cv as b,cw as U,cx as de,bg as W,A as C,bL as R,r as g,S as x,D as w,b as v,cy as ue,cz as O,bi as me,bj as ke,f as pe,aM as B,cA as he,aj as fe,cB as be,K as ge,E as z,X as m,cC as we,cD as f,bO as ve,cE as Me,cF as ye,cG as M,cH as N,cI as Se,l as Le,bp as qe,bs as He,bt as Ee,br as Te,cJ as De,m as Ce,cK as Re,bD as K,cL as xe,cM as Oe}from"./app.js";const Ne=10;function G(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ie(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,Ie=.4;function _e(e,s,a){const n=e.flatMap(i=>[i.startMs??i.requestedMs,i.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function V(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(c=>100*Math.min(1,Math.max(0,(c-e.from)/(e.to-e.from)))),i=Math.max(Ie,l-n);return{x:`${Math.min(n,100-i)}%`,width:`${i}%`}}function Pe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),i=e.filter(c=>!l.includes(s(c)));return[...l.map(c=>({label:c,holds:e.filter(r=>s(r)===c)})),...i.length?[{label:null,holds:i}]:[]]}const Fe=10,je=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Y(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:i=0,height:c=24}){const r=V(e,s,a);return r&&t`<rect class=${`hold-${n}`} ...${r} y=${i} height=${c} rx=${i?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const Ue=e=>[e.name,A(e),e.startMs!==null&&b(e.startMs),e.durationMs!==null&&U(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=c=>t`<svg width="100%" height="24">
+import{useMemo as ie,html as t,useState as E,useEffect as re}from"../vendor/ui.js";import{at as D,a8 as p,cB as $e,t as o,ba as U,cC as b,cD as j,cE as de,bm as W,A as R,bR as C,r as g,S as x,D as w,b as v,cF as ue,cG as O,bo as me,bp as ke,f as pe,aS as B,cH as he,ao as fe,cI as be,K as ge,E as z,Z as m,cJ as we,cK as f,bU as ve,cL as Me,cM as ye,cN as M,cO as N,cP as Se,l as qe,bv as Le,by as He,bz as Te,bx as Ee,cQ as De,m as Re,cR as Ce,bJ as K,cS as xe,cT as Oe}from"./app.js";const Ne=10;function G(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ie(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,Ie=.4;function _e(e,s,a){const n=e.flatMap(i=>[i.startMs??i.requestedMs,i.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function J(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(c=>100*Math.min(1,Math.max(0,(c-e.from)/(e.to-e.from)))),i=Math.max(Ie,l-n);return{x:`${Math.min(n,100-i)}%`,width:`${i}%`}}function Pe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),i=e.filter(c=>!l.includes(s(c)));return[...l.map(c=>({label:c,holds:e.filter(r=>s(r)===c)})),...i.length?[{label:null,holds:i}]:[]]}const Fe=10,Ue=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Q(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:i=0,height:c=24}){const r=J(e,s,a);return r&&t`<rect class=${`hold-${n}`} ...${r} y=${i} height=${c} rx=${i?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const je=e=>[e.name,A(e),e.startMs!==null&&b(e.startMs),e.durationMs!==null&&j(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=c=>t`<svg width="100%" height="24">
     ${e.gaps.map(r=>t`<${S} span=${s} from=${r.fromMs} to=${r.toMs} kind="gap" title=${o(`holds.gap.${r.reason}`)} />`)}
     ${a&&t`<${S} span=${s} ...${a} kind="selected" />`}
     ${c.filter(r=>r.waitMs).map(r=>t`<${S} span=${s} from=${r.requestedMs} to=${r.startMs} kind="waiting" y=${11} height=${2} />`)}
     ${[...c].sort((r,d)=>r.lost-d.lost).map(r=>t`<${S} span=${s} from=${r.startMs??r.requestedMs} to=${r.endMs??e.nowMs}
-      kind=${Y(r)} title=${Ue(r)} y=${r.lost?2:6} height=${r.lost?20:12} />`)}
-  </svg>`,i=new Set([...e.holds.map(Y),e.holds.some(c=>c.waitMs)&&"waiting",e.gaps.some(c=>V(s,c.fromMs,c.toMs))&&"gap",a&&"selected"]);return t`<div class="hold-timeline" role="img" aria-label=${o("holds.timeline")}>
+      kind=${Q(r)} title=${je(r)} y=${r.lost?2:6} height=${r.lost?20:12} />`)}
+  </svg>`,i=new Set([...e.holds.map(Q),e.holds.some(c=>c.waitMs)&&"waiting",e.gaps.some(c=>J(s,c.fromMs,c.toMs))&&"gap",a&&"selected"]);return t`<div class="hold-timeline" role="img" aria-label=${o("holds.timeline")}>
     ${Pe(e.holds,n,Fe).map(({label:c,holds:r})=>t`<bdi title=${c}>${c??o("holds.others")}</bdi>${l(r)}`)}
-    <div class="hold-axis">${je.map(c=>t`<span>${j(s.from+c*(s.to-s.from))}</span>`)}</div>
+    <div class="hold-axis">${Ue.map(c=>t`<span>${U(s.from+c*(s.to-s.from))}</span>`)}</div>
     <div class="hold-legend">${["held","lost","waiting","uncertain","gap","selected"].filter(c=>i.has(c)).map(c=>t`<span class=${`hold-${c}`}>${o(`holds.legend.${c}`)}</span>`)}</div>
   </div>`}const I=({lock:e})=>e.kind==="ELECTION"?t` <span class="badge flat">${o("locks.election")}</span>`:e.kind==="OTHER"?t` <span class="badge flat">${o("locks.other")}</span>`:null,y=({names:e,last:s})=>t`<thead><tr>
   ${e.map(a=>t`<th scope="col">${o(`locks.${a}`)}</th>`)}
-  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function J({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${C} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:j(s.knownSinceMs)})}</span>`:"–"}function Q({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const L=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,_=6e4,q={minute:0,hour:60*_,day:1440*_},P=3,X=e=>e===null?"–":U(e);function Be({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
+  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function V({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${R} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:U(s.knownSinceMs)})}</span>`:"–"}function Y({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const q=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,_=6e4,L={minute:0,hour:60*_,day:1440*_},P=3,Z=e=>e===null?"–":j(e);function Be({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
     ${s&&t`<td class="long"><a class="mono" href=${v("locks",e.path)}>${e.name}</a><${I} lock=${e} /></td>`}
     <th scope="row" class="long" title=${`${o("locks.session")} ${e.session}`}><bdi>${A(e)}</bdi>${e.mode==="READER"&&t` <span class="badge flat">${o("locks.mode.READER")}</span>`}</th>
     <td>${e.startMs===null?o("holds.after",{time:b(e.requestedMs)}):b(e.startMs)}</td>
-    <td data-label=${o("locks.duration")}>${X(e.durationMs)}</td>
-    <td data-label=${o("locks.wait")}>${X(e.waitMs)}</td>
-    <${L} token=${e.token} />
+    <td data-label=${o("locks.duration")}>${Z(e.durationMs)}</td>
+    <td data-label=${o("locks.wait")}>${Z(e.waitMs)}</td>
+    <${q} token=${e.token} />
     <td><span class=${`badge ${a}`}>${o(`holds.outcome.${e.outcome}`)}</span></td>
-  </tr>`}const Z=({holds:e,named:s,label:a})=>t`<div class="scroll" role="group" tabindex="0" aria-label=${a}><table class="stacked">
+  </tr>`}const X=({holds:e,named:s,label:a})=>t`<div class="scroll" role="group" tabindex="0" aria-label=${a}><table class="stacked">
   <${y} names=${[...s?["name"]:[],"holder","granted.long","duration","wait","token","outcome"]} />
   <tbody>${e.map(n=>t`<${Be} key=${n.token+n.path} hold=${n} named=${s} />`)}</tbody>
 </table></div>`;function ze({history:{gaps:e,servers:s}}){const a=n=>t`<p>${o(n.fromMs?"holds.missing":"holds.missing.before",{from:b(n.fromMs),to:b(n.toMs),reason:o(`holds.gap.${n.reason}`)})}</p>`;return e.length>0&&t`<div class="banner warn" id="history-gaps"><div>
@@ -29,10 +29,10 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <label class="choice">${o("holds.at")}<input type="datetime-local" name="at" min="2000-01-01T00:00" max="9999-12-31T23:59" title=${me()}
       defaultValue=${e?ke(e):""} onInput=${l} /></label>
     <select aria-label=${o("holds.period")} disabled=${!e} value=${s} onChange=${i=>n({around:i.target.value})}>
-      ${Object.keys(q).map(i=>t`<option value=${i}>${o(`holds.around.${i}`)}</option>`)}
+      ${Object.keys(L).map(i=>t`<option value=${i}>${o(`holds.around.${i}`)}</option>`)}
     </select>
     <label class="choice"><input type="checkbox" name="lost" checked=${a} onChange=${i=>n({lost:i.target.checked?"true":""})} />${o("holds.lost")}</label>
-  </div>`}async function Ge(e){const s=await O(e);if(s.holds.length||!e.fromMs||e.before)return s;const{holds:a,gaps:n}=await O({...e,fromMs:null,limit:1});return a.length?{...s,holds:a,gaps:n.filter(l=>l.toMs>=a[0].endMs),preceding:!0}:s}function ee({path:e}){const{query:s}=g.value,a=Date.parse(s.get("at")??""),n=Object.keys(q).find(d=>d===s.get("around"))??"minute",l=a?{from:a,to:a+_-1}:null,i={path:e,lost:s.has("lost"),before:s.get("before"),fromMs:l&&l.from-q[n],toMs:l&&l.to+q[n]},{answer:c,error:r}=p(()=>Ge(i),e&&!l?5:30,[i]);return t`<section class="panel" id="lock-history">
+  </div>`}async function Ge(e){const s=await O(e);if(s.holds.length||!e.fromMs||e.before)return s;const{holds:a,gaps:n}=await O({...e,fromMs:null,limit:1});return a.length?{...s,holds:a,gaps:n.filter(l=>l.toMs>=a[0].endMs),preceding:!0}:s}function ee({path:e}){const{query:s}=g.value,a=Date.parse(s.get("at")??""),n=Object.keys(L).find(d=>d===s.get("around"))??"minute",l=a?{from:a,to:a+_-1}:null,i={path:e,lost:s.has("lost"),before:s.get("before"),fromMs:l&&l.from-L[n],toMs:l&&l.to+L[n]},{answer:c,error:r}=p(()=>Ge(i),e&&!l?5:30,[i]);return t`<section class="panel" id="lock-history">
     <div class="heading"><h2>${o(e?"holds.title":"holds.all")}</h2><${Ke} atMs=${a} around=${n} lost=${i.lost} /></div>
     ${r&&t`<div class="banner bad" role="alert">${r.message}</div>`}
     ${c?t`<${ze} history=${c} />`:!r&&t`<${x} />`}
@@ -40,21 +40,21 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     ${c?.preceding&&t`<p class="banner plain" role="status">${o("holds.preceding")}</p>`}
     ${c?.holds.length>0&&t`
       <${We} history=${c} span=${_e(c.holds,c.nowMs,l)} selected=${l} labelOf=${e?A:d=>d.name} />
-      <${Z} holds=${c.holds} named=${!e} label=${o("holds.title")} />`}
+      <${X} holds=${c.holds} named=${!e} label=${o("holds.title")} />`}
     <div class="row">
       ${i.before&&t`<button type="button" onClick=${()=>w({before:""})}>${o("holds.newest")}</button>`}
       ${c?.next&&t`<button type="button" onClick=${()=>w({before:c.next})}>${o("holds.older")}</button>`}
     </div>
-  </section>`}function Ve(e){e.preventDefault(),location.hash=v("locks",ue(e.target.elements.lock.value.trim()))}function Ye(){return R(o("holds.title"),o("locks.title")),t`<div class="page">
+  </section>`}function Je(e){e.preventDefault(),location.hash=v("locks",ue(e.target.elements.lock.value.trim()))}function Qe(){return C(o("holds.title"),o("locks.title")),t`<div class="page">
     <p><a href="#/locks">${o("locks.back")}</a></p>
     <div class="heading"><h1>${o("holds.title")}</h1>
-      <form class="row" onSubmit=${Ve}>
+      <form class="row" onSubmit=${Je}>
         <input name="lock" size="32" required placeholder=${o("holds.name")} aria-label=${o("holds.name")} /><button type="submit">${o("holds.open")}</button>
       </form></div>
     <${ee} path="" />
   </div>`}function se(){const e=pe.value?.name;return t`<label class="field"><span>${o("sign.author")}</span>
     ${e?t`<output name="author">${e}</output>`:t`<input name="author" required pattern=".*\\S.*" maxlength="100" autocomplete="name" value=${B.value}
-        onInput=${s=>he(s.target.value)} />`}</label>`}function te({lock:e,entry:s,held:a,onClose:n,onDone:l}){const[i,c]=T(""),r=a?"take":"dequeue",d={name:e.name,owner:s.owner||s.session},{submit:$,busy:h,error:u}=fe(async()=>{await be({path:e.path,entry:s.entry,token:s.token,reason:i,waiterOnly:!a},B.value),ge(o(`locks.${r}.done`,d))},l);return t`<${z} small title=${o(`locks.${r}.title`,d)} onClose=${n}>
+        onInput=${s=>he(s.target.value)} />`}</label>`}function te({lock:e,entry:s,held:a,onClose:n,onDone:l}){const[i,c]=E(""),r=a?"take":"dequeue",d={name:e.name,owner:s.owner||s.session},{submit:$,busy:h,error:u}=fe(async()=>{await be({path:e.path,entry:s.entry,token:s.token,reason:i,waiterOnly:!a},B.value),ge(o(`locks.${r}.done`,d))},l);return t`<${z} small title=${o(`locks.${r}.title`,d)} onClose=${n}>
     <form onSubmit=${$}>
       <p>${o(`locks.${r}.text`,d)}</p>
       ${u&&t`<div class="banner bad" role="alert">${u.message}</div>`}
@@ -66,21 +66,21 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
         <button class="danger" type="submit" disabled=${h}>${o(`locks.${r}`)}</button>
       </div>
     </form>
-  </${z}>`}function Je({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Qe=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Je({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Xe=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Ze({place:e,entry:s,session:a,held:n,answer:l,at:i,onTake:c}){return t`<tr>
+  </${z}>`}function Ve({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Ye=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Ve({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Ze=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Xe({place:e,entry:s,session:a,held:n,answer:l,at:i,onTake:c}){return t`<tr>
     <td>${e}</td>
-    <td>${o(`locks.mode.${s.mode==="DELAY"&&s.minHoldUntilMs?"MIN_HOLD":s.mode}`)}<${Q} entry=${s} answer=${l} at=${i} /></td>
+    <td>${o(`locks.mode.${s.mode==="DELAY"&&s.minHoldUntilMs?"MIN_HOLD":s.mode}`)}<${Y} entry=${s} answer=${l} at=${i} /></td>
     <th scope="row">${s.owner||"–"}</th>
     <td class="mono" data-label=${o("locks.session")}>${a?t`<a href=${`${v("sessions")}?filter=${a.id}`}>${a.id}</a><${Me} session=${a} />`:s.session}</td>
-    <${L} token=${s.token} />
-    <td data-label=${o("locks.since.long")}><${C} ms=${s.sinceMs} now=${l.nowMs} at=${i} /></td>
-    <td data-label=${o("locks.granted.long")}>${n?t`<${J} entry=${s} answer=${l} at=${i} />`:"–"}</td>
+    <${q} token=${s.token} />
+    <td data-label=${o("locks.since.long")}><${R} ms=${s.sinceMs} now=${l.nowMs} at=${i} /></td>
+    <td data-label=${o("locks.granted.long")}>${n?t`<${V} entry=${s} answer=${l} at=${i} />`:"–"}</td>
     <td class="row-actions">${c&&t`<button type="button" class=${n?"plain danger":"plain"} onClick=${c}
       aria-label=${o(n?"locks.take.of":"locks.dequeue.of",{owner:s.owner||s.session})}>${o(n?"locks.take":"locks.dequeue")}…</button>`}</td>
-  </tr>`}function es({path:e}){const[s,a]=T(null),n=D("administer",`path:${e}`).allowed,{answer:l,at:i,error:c,refresh:r}=p(()=>we(e),1,[e]),d=G(),$=l?.locks[0],h=g.value.query.get("take")&&n&&$?.holders[0];if(re(()=>{h&&(a({lock:$,entry:f([h],d)[0],held:!0}),w({take:""},!0))},[!!h]),R($?.name??e,o("locks.title")),!l)return t`<${ve} title=${e} error=${c} />`;const u=(k,E,F)=>t`<${Ze} key=${k.entry} place=${E} entry=${k} session=${d.get(k.session)} held=${F} answer=${l} at=${i}
+  </tr>`}function es({path:e}){const[s,a]=E(null),n=D("administer",`path:${e}`).allowed,{answer:l,at:i,error:c,refresh:r}=p(()=>we(e),1,[e]),d=G(),$=l?.locks[0],h=g.value.query.get("take")&&n&&$?.holders[0];if(re(()=>{h&&(a({lock:$,entry:f([h],d)[0],held:!0}),w({take:""},!0))},[!!h]),C($?.name??e,o("locks.title")),!l)return t`<${ve} title=${e} error=${c} />`;const u=(k,T,F)=>t`<${Xe} key=${k.entry} place=${T} entry=${k} session=${d.get(k.session)} held=${F} answer=${l} at=${i}
     onTake=${n&&(()=>a({lock:$,entry:k,held:F}))} />`;return t`<div class="page">
     <p><a href="#/locks">${o("locks.back")}</a></p>
     <h1><span class="mono">${$?$.name:e}</span>${$&&t`<${I} lock=${$} />`}</h1>
-    ${$&&t`<${Qe} lock=${$} holders=${f($.holders,d)} now=${l.nowMs} />`}
+    ${$&&t`<${Ye} lock=${$} holders=${f($.holders,d)} now=${l.nowMs} />`}
     ${c&&t`<div class="banner bad" role="alert">${c.message}</div>`}
     <section class="panel scroll" tabindex="0" aria-label=${o("locks.title")}>
       ${!$&&t`<p class="empty">${o("locks.unused")}</p>`}
@@ -88,7 +88,7 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
         <${y} names=${["place","mode","owner","session","token","since.long","granted.long"]} last=${o("locks.actions")} />
         <tbody>
           ${f($.holders,d).map(k=>u(k,t`<span class="badge ok">${o("locks.holds")}</span>`,!0))}
-          ${f($.queue,d).map((k,E)=>u(k,m(E+1),!1))}
+          ${f($.queue,d).map((k,T)=>u(k,m(T+1),!1))}
         </tbody>
       </table>`}
       ${$&&$.waiting>$.queue.length&&t`<p class="quiet">${o("locks.more",{n:m($.waiting)})}</p>`}
@@ -100,11 +100,11 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <span>${o("deadlock.waits",{name:a.waitsFor.name})} →</span></li>`)}<li><strong>${s[0]}</strong></li></ol>`}function ts({one:e,name:s,next:a,answer:n,at:l,onTake:i}){const{waitsFor:c}=e,r=()=>i({lock:c,entry:{entry:c.entry,token:c.token,owner:e.owner,session:e.session},held:!1});return t`<tr><th scope="row" title=${`${oe(e)} ${e.session}`}>${s}</th>
     <td data-label=${o("locks.deadlocks.holds")}><a class="mono" href=${v("locks",e.holds.path)}>${e.holds.name}</a></td>
     <td data-label=${o("locks.deadlocks.waits")}><a class="mono" href=${v("locks",c.path)}>${c.name}</a></td>
-    <td><${C} ms=${e.sinceMs} now=${n.nowMs} at=${l} /></td>
+    <td><${R} ms=${e.sinceMs} now=${n.nowMs} at=${l} /></td>
     <td>${o("deadlock.frees",{owner:a,waiter:s,name:e.holds.name})}</td>
     <td class="row-actions">${i&&c.entry&&t`<button type="button" class="danger" onClick=${r}
       aria-label=${`${o("locks.dequeue")} ${oe(e)}`}>${o("locks.dequeue")}…</button>`}</td></tr>`}function os({certain:e,sessions:s,answer:a,at:n,onTake:l}){const i=a.deadlocks.filter(r=>!!r.certain===e).map(r=>f(r.cycle,s));if(i.length===0)return null;const c=m(i.length);return t`${e?t`<div class="banner bad" role="alert">${o("locks.deadlocks.long",{n:c})}</div>`:t`<div class="banner warn" role="status">${o("locks.deadlocks.possible",{n:c})}</div>`}
-    ${i.map(r=>t`<${Xe} names=${M(r)} /><div class="part" key=${r[0].waitsFor.token}><${ss} cycle=${r} /><table class="stacked">
+    ${i.map(r=>t`<${Ze} names=${M(r)} /><div class="part" key=${r[0].waitsFor.token}><${ss} cycle=${r} /><table class="stacked">
       <${y} names=${["owner","deadlocks.holds","deadlocks.waits","since.held","deadlocks.frees"]} last=${o("locks.actions")} />
       <tbody>${r.map((d,$)=>t`<${ts} one=${d} name=${M(r)[$]} next=${M(r).at($-1)} answer=${a} at=${n} onTake=${l} />`)}</tbody>
     </table></div>`)}`}function as({sessions:e,onTake:s}){const{answer:a,at:n}=p(ye,1);return!a||a.deadlocks.length===0?null:t`<section class="panel scroll" id="deadlocks" tabindex="0" aria-label=${o("locks.deadlocks")}>
@@ -113,22 +113,22 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
   <span class="quiet small"> ${M(e.queue).join(", ")}</span>`;function ds({lock:e,answer:s,at:a,onTake:n}){const[l]=e.holders;return t`<tr>
     <th scope="row" class="long"><a class="mono" href=${v("locks",e.path)}>${e.name}</a><${I} lock=${e} /></th>
     <td data-label=${o("locks.holder")}>${l?l.owner||t`<span class="mono">${l.session}</span>`:"–"}${e.held>1&&t` <span class="quiet">+${m(e.held-1)}</span>`}</td>
-    <td>${l&&t`<${J} entry=${l} answer=${s} at=${a} /><${Q} entry=${l} answer=${s} at=${a} />`}</td>
+    <td>${l&&t`<${V} entry=${l} answer=${s} at=${a} /><${Y} entry=${l} answer=${s} at=${a} />`}</td>
     <td data-label=${o("locks.waiting")}><${$s} lock=${e} /></td>
-    <${L} token=${l?.token} />
+    <${q} token=${l?.token} />
     <td class="row-actions">${l&&n&&t`<button type="button" class="plain danger" aria-label=${`${o("locks.release")} ${e.name}`}
       onClick=${()=>n({lock:e,entry:l,held:!0})}>${o("locks.release")}</button>`}</td>
-  </tr>`}function us({filter:e}){const{answer:s}=p(De,5),a=s?.forcedReleases.filter(n=>Ce(e,n.name,n.owner,n.session,n.token)||n.token===N(e))??[];return a.length?t`<section class="panel scroll" id="interventions" tabindex="0" aria-label=${o("locks.taken")}><h2>${o("locks.taken")}</h2><table>
+  </tr>`}function us({filter:e}){const{answer:s}=p(De,5),a=s?.forcedReleases.filter(n=>Re(e,n.name,n.owner,n.session,n.token)||n.token===N(e))??[];return a.length?t`<section class="panel scroll" id="interventions" tabindex="0" aria-label=${o("locks.taken")}><h2>${o("locks.taken")}</h2><table>
     <${y} names=${["taken.when","taken.action","name","owner","token","taken.by","taken.reason"]} />
     <tbody>${a.map(n=>t`<tr key=${n.zxid}>
       <td>${b(n.timeMs)}</td>
       <td>${o(n.held?"locks.take":"locks.dequeue")}</td>
       <td class="mono long">${n.name}</td>
-      <td>${n.owner||n.session}</td><${L} token=${n.token} />
+      <td>${n.owner||n.session}</td><${q} token=${n.token} />
       <td>${n.author||"–"} <span class="quiet">${n.from}</span></td>
       <td>${n.reason}</td>
     </tr>`)}</tbody>
-  </table></section>`:null}function ms({filter:e,shown:s}){const{answer:a,error:n}=p(()=>xe(e,s),30,[e,s.map(i=>i.path)]),l=a?.length?a:(a||n)&&!s.length&&[Oe(e)];return l&&t`<p class="row" id="free-locks">${l===a&&o("locks.free")}${l.map(({text:i,href:c})=>t`<a key=${c} href=${c}>${i}</a>`)}</p>`}function ks({answer:e,at:s,filter:a,sessions:n,onTake:l}){const i=e.locks.map(r=>({...r,holders:f(r.holders,n),queue:f(r.queue,n)})),c=Re(i,a,le);return!a&&!c.length?null:t`<section class="panel scroll" tabindex="0" aria-label=${o("locks.title")}>
+  </table></section>`:null}function ms({filter:e,shown:s}){const{answer:a,error:n}=p(()=>xe(e,s),30,[e,s.map(i=>i.path)]),l=a?.length?a:(a||n)&&!s.length&&[Oe(e)];return l&&t`<p class="row" id="free-locks">${l===a&&o("locks.free")}${l.map(({text:i,href:c})=>t`<a key=${c} href=${c}>${i}</a>`)}</p>`}function ks({answer:e,at:s,filter:a,sessions:n,onTake:l}){const i=e.locks.map(r=>({...r,holders:f(r.holders,n),queue:f(r.queue,n)})),c=Ce(i,a,le);return!a&&!c.length?null:t`<section class="panel scroll" tabindex="0" aria-label=${o("locks.title")}>
     ${c.length>0&&t`<table id="locks" class="stacked">
       <${y} names=${["name","holder","since.held","waiting","token"]} last=${o("locks.actions")} />
       <tbody>${c.slice(0,H).map(r=>t`<${ds} key=${r.path} lock=${r} answer=${e} at=${s} onTake=${l} />`)}</tbody>
@@ -139,9 +139,9 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     ${e.locks.length<e.total&&t`<p class="quiet">${o(a?"locks.searched":"locks.cut",{shown:m(e.locks.length),total:m(e.total)})}</p>`}
   </section>`}function ps({answer:e,at:s}){const a=is(e.nowMs-s),n=!e.locks.length;return a?a.length?t`${n&&t`<p class="quiet">${o("locks.none")}</p>`}
     <section class="panel" id="latest-holds"><h2>${o("holds.latest")}</h2>
-      <${Z} holds=${a} named label=${o("holds.latest")} />
+      <${X} holds=${a} named label=${o("holds.latest")} />
       <details><summary>${o("locks.example")}</summary><${K} /></details>
-    </section>`:n&&t`<section class="panel"><div class="empty"><p>${o("locks.none")}</p><${K} /></div></section>`:t`<${x} />`}function hs(){const{answer:e}=p(qe,10);if(!e?.waiting.some(a=>a>0))return null;const s=e.waiting.length;return t`<${He} title=${o("figure.waiting")} times=${Ee(e,s)} values=${e.waiting} span=${Te(e,s,rs)} />`}function fs(){R(o("locks.title"));const e=g.value.query.get("order")??"waiting",s=g.value.query.get("filter")??"",a=s.trim()!=="",[n,l]=T(null),i=D("administer","lock:").some,{answer:c,at:r,error:d,refresh:$}=p(()=>a?Se(N(s),e,ce.locks,ce.places):Le(e,H,le),a?5:2,[e,a,N(s)]),h=G();return t`<div class="page">
+    </section>`:n&&t`<section class="panel"><div class="empty"><p>${o("locks.none")}</p><${K} /></div></section>`:t`<${x} />`}function hs(){const{answer:e}=p(Le,10);if(!e?.waiting.some(a=>a>0))return null;const s=e.waiting.length;return t`<${He} title=${o("figure.waiting")} times=${Te(e,s)} values=${e.waiting} span=${Ee(e,s,rs)} />`}function fs(){C(o("locks.title"));const e=g.value.query.get("order")??"waiting",s=g.value.query.get("filter")??"",a=s.trim()!=="",[n,l]=E(null),i=D("administer","lock:").some,{answer:c,at:r,error:d,refresh:$}=p(()=>a?Se(N(s),e,ce.locks,ce.places):qe(e,H,le),a?5:2,[e,a,N(s)]),h=G();return t`<div class="page">
     <div class="heading"><h1>${o("locks.title")}${c&&t` <span class="quiet">${m(c.total)}</span>`}</h1>
       <div class="row">
         <input type="search" size="32" placeholder=${o("locks.filter")} aria-label=${o("locks.filter")} value=${s}
@@ -158,4 +158,4 @@ import{useMemo as ie,html as t,useState as T,useEffect as re}from"../vendor/ui.j
     <${hs} />
     <${us} filter=${s} />
     ${n&&t`<${te} ...${n} onClose=${()=>l(null)} onDone=${()=>{l(null),$()}} />`}
-  </div>`}function bs(){const[e]=g.value.rest;return e?t`<${es} key=${e} path=${e} />`:g.value.query.get("view")==="history"?t`<${Ye} />`:t`<${fs} />`}var gs=Object.freeze({__proto__:null,LocksPage:bs});export{se as A,gs as l};
+  </div>`}function bs(){const[e]=g.value.rest;return e?t`<${es} key=${e} path=${e} />`:g.value.query.get("view")==="history"?t`<${Qe} />`:t`<${fs} />`}var gs=Object.freeze({__proto__:null,LocksPage:bs});export{se as A,gs as l};

@@ -1,9 +1,9 @@
-import{html as t,useState as g,useEffect as j}from"../vendor/ui.js";import{b5 as S,aT as y,b6 as w,t as l,a2 as O,X as L,x as R,R as H,b7 as K,Y as f,S as M,ar as X,A as Y,aY as D,b8 as z,ad as B,a3 as x,b9 as U,aj as V,ba as W,aM as A,E as I,K as N,aX as J}from"./app.js";import{A as Q,B as Z,S as F,c as ee,D as ae,E as se,I as P,s as ne}from"./config-mtkf4i23.js";import{R as G,I as te,u as oe,b as $e}from"./recipients-iju4ccfi.js";import{S as E,P as ie,b as le}from"./rollout-plan-hniq9p88.js";import{P as ce}from"./plan-table-hyfwlsl1.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:n})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
+import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{bb as S,aZ as y,bc as w,t as l,a4 as O,Z as j,x as R,R as H,bd as K,_ as f,S as Z,aw as z,A as B,b2 as D,be as M,ai as U,a5 as x,bf as V,ao as W,bg as J,aS as I,E as A,K as G,b1 as Q}from"./app.js";import{B as X,E as Y,S as F,c as ee,D as ae,G as se,I as N,s as ne}from"./config-olhw2drw.js";import{R as P,I as te,u as oe,b as $e}from"./recipients-iwt6hbqb.js";import{S as E,P as ie,b as le}from"./rollout-plan-c53bng09.js";import{P as ce}from"./plan-table-hs9mhf52.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:n})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
   ref=${i=>{i&&(i.indeterminate=$&&!e)}} onChange=${i=>o(i.target.checked)} />${n}</label>`;function re({clients:a,selected:e,onChange:$}){const o=e.filter(s=>!a.some(c=>c.instance===s)),n=(s,c)=>$(c?[...new Set([...e,...s])]:e.filter(u=>!s.includes(u))),i=s=>e.includes(s),r=s=>{const c=a.find(u=>u.instance===s);return c&&[c.address,...Object.entries(c.labels).map(([u,b])=>`${u}=${b}`)].join(" ")},d=(s,c)=>t`<div key=${s} class="part">
-    <${h} checked=${c.every(i)} some=${c.some(i)} onChange=${u=>n(c,u)}><strong>${s||"–"}</strong> <span class="quiet">${L(c.length)}</span></${h}>
+    <${h} checked=${c.every(i)} some=${c.some(i)} onChange=${u=>n(c,u)}><strong>${s||"–"}</strong> <span class="quiet">${j(c.length)}</span></${h}>
     <div class="ticks">${c.map(u=>t`<${h} key=${u} label=${u} checked=${i(u)} onChange=${b=>n([u],b)}>
       <span>${R(u)} <span class="quiet">${r(u)}</span></span></${h}>`)}</div></div>`;return a.length+o.length>0&&t`<div class="instances" tabindex="0" role="group" aria-label=${l("audience.instances")}>
-    ${Q(a).map(([s,c])=>d(s,c))}${o.length>0&&d(l("audience.absent"),o)}</div>`}function ue({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),n=y(a),i=Z([...e,{labels:n.labels}]);return t`<details><summary>${l("audience.rule")}${S(n)&&`: ${O(n)}`}</summary><div class="question">
+    ${X(a).map(([s,c])=>d(s,c))}${o.length>0&&d(l("audience.absent"),o)}</div>`}function ue({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),n=y(a),i=Y([...e,{labels:n.labels}]);return t`<details><summary>${l("audience.rule")}${S(n)&&`: ${O(n)}`}</summary><div class="question">
     <label class="field"><span>${l("audience.percent")}</span>
       <input name="percent" type="number" min="1" max="100" value=${a.percent} onInput=${r=>o({percent:r.target.value})} /></label>
     ${i.map(([r,d])=>t`<label class="field" key=${r}><span>${l("audience.label",{name:r})}</span>
@@ -11,29 +11,29 @@ import{html as t,useState as g,useEffect as j}from"../vendor/ui.js";import{b5 as
         <option value="">${l("audience.any")}</option>${d.map(s=>t`<option value=${s}>${s}</option>`)}</select></label>`)}
     <label class="field"><span>${l("audience.addresses")}</span>
       <input name="addresses" placeholder="10.1.0.0/16" value=${a.addresses} onInput=${r=>o({addresses:r.target.value})} /></label>
-  </div></details>`}function T({choice:a,recipients:e,onChange:$}){const o=S(y(a))?[...new Set(e.clients.map(n=>n.instance))]:a.instances;return t`<div class="audience">
+  </div></details>`}function _({choice:a,recipients:e,onChange:$}){const o=S(y(a))?[...new Set(e.clients.map(n=>n.instance))]:a.instances;return t`<div class="audience">
     <${re} clients=${e.subscribers} selected=${o} onChange=${n=>$({...w,instances:n})} />
     <${ue} choice=${a} clients=${e.subscribers} onChange=${$} />
-    <${G} of=${e} withNames=${!1} />
+    <${P} of=${e} withNames=${!1} />
   </div>`}function de({choice:a,planForm:e,stepsOnly:$,recipients:o,preview:n,onChange:i}){const r=(s,c,u,b)=>t`<label class="choice"><input type="radio" name="to" id=${s} disabled=${$&&!u}
     checked=${e.stepped===u&&!a==!c} onChange=${()=>i({choice:c,plan:{...e,stepped:u,scheduled:e.scheduled&&!c}})} />${b}</label>`,d=s=>i({plan:s});return t`<fieldset class="part"><legend class="unseen">${l("audience.to")}</legend>
     <div class="row routes">${r("all",null,!1,l("audience.all"))}${r("stepped",null,!0,l("rollout.choose"))}${r("some",w,!1,l("audience.some"))}</div>
     ${e.stepped&&t`<${E} form=${e} onChange=${d}><${ie} preview=${n} /></${E}>`}
-    ${a?t`<${T} choice=${a} recipients=${o} onChange=${s=>i({choice:s})} />`:t`<${G} of=${o} /><${le} form=${e} onChange=${d} />`}
+    ${a?t`<${_} choice=${a} recipients=${o} onChange=${s=>i({choice:s})} />`:t`<${P} of=${o} /><${le} form=${e} onChange=${d} />`}
   </fieldset>`}const be=3,v=({changes:a,reverse:e})=>a?t`<ul class="changes" tabindex=${a.length>be?0:void 0}>${a.map(({key:$,before:o,after:n})=>t`<li key=${$}>
-  <span class="mono"><${H} name=${$} /></span>: <${K} name=${$} before=${f(e?n:o)} after=${f(e?o:n)} /></li>`)}</ul>`:t`<${M} rows=${1} />`;function pe({ns:a,release:e,onClose:$,onDone:o}){const n=k(a,e.number),i=()=>J(a,e.number,A.value).then(()=>N(l("gray.aborted")));return t`<${x} danger title=${l("gray.abort.title",{n:e.number})} text=${l("gray.abort.text")} go=${l("gray.abort")}
+  <span class="mono"><${H} name=${$} /></span>: <${K} name=${$} before=${f(e?n:o)} after=${f(e?o:n)} /></li>`)}</ul>`:t`<${Z} rows=${1} />`;function pe({ns:a,release:e,onClose:$,onDone:o}){const n=k(a,e.number),i=()=>Q(a,e.number,I.value).then(()=>G(l("gray.aborted")));return t`<${x} danger title=${l("gray.abort.title",{n:e.number})} text=${l("gray.abort.text")} go=${l("gray.abort")}
     act=${i} onClose=${$} onDone=${o}>
-    <${v} changes=${n} reverse /><${te} clients=${e.clients} /></${x}>`}function ge({ns:a,release:e,onClose:$,onDone:o}){const n=e.keys.map(C=>C.key),[i,r]=g(U(e)),[d]=g(e.version),s=oe(a,n,{audience:y(i),except:e.number}),c=k(a,e.number),{submit:u,busy:b,error:p}=V(()=>W(a,e.number,d,y(i),A.value),o);return t`<${I} title=${l("gray.widen")} onClose=${$}><form onSubmit=${u}>
+    <${v} changes=${n} reverse /><${te} clients=${e.clients} /></${x}>`}function ge({ns:a,release:e,onClose:$,onDone:o}){const n=e.keys.map(C=>C.key),[i,r]=g(V(e)),[d]=g(e.version),s=oe(a,n,{audience:y(i),except:e.number}),c=k(a,e.number),{submit:u,busy:b,error:p}=W(()=>J(a,e.number,d,y(i),I.value),o);return t`<${A} title=${l("gray.widen")} onClose=${$}><form onSubmit=${u}>
     <${v} changes=${c} />
-    <${T} choice=${i} recipients=${s} onChange=${r} />
+    <${_} choice=${i} recipients=${s} onChange=${r} />
     <${$e} of=${s} />
     ${p&&t`<div class="banner bad" role="alert">${p.message}</div>`}
     <div class="actions"><button type="button" onClick=${$}>${l("cancel")}</button>
       <button class="primary" type="submit" disabled=${b||!s.ready}>${l("gray.widen.go")}</button></div>
-  </form></${I}>`}function k(a,e){const[$,o]=g(null);return j(()=>{D(a,e).then(n=>o(n.changes),n=>N(n.message,"bad"))},[e]),$}const _=({key:a,before:e,after:$,outdated:o})=>({...ne(a,f(e),f($)),late:o}),me=({ns:a,release:e})=>t`<${ce} ns=${a} steps=${k(a,e.number)?.map(_)??[]} /><${P} clients=${e.clients} />`;async function ye(a,{number:e,comment:$,approved:o}){const{changes:n}=await D(a,e);return{ns:a,whole:!0,title:l("gray.promote.title",{ns:a}),form:{comment:$},steps:n.map(_),stored:{gray:e,conditional:!0,needsOverride:i=>i.review&&!o,send:(i,r)=>z(a,e,{...i,versions:B(r)})}}}function q({ns:a,release:e,all:$,brief:o,withProgress:n=!0,mayWrite:i=!0,onChanged:r,onAborted:d}){const[s,c]=g(null),[u,b]=g(!1),p=()=>c(null),C=()=>{p(),r(),d?.()};return t`<section class="part gray" aria-label=${l("gray.name",{n:e.number})}>
-    <div class="row"><span class="badge warn"><${X} name="gray" />${l("gray.name",{n:e.number})}</span>
+  </form></${A}>`}function k(a,e){const[$,o]=g(null);return L(()=>{D(a,e).then(n=>o(n.changes),n=>G(n.message,"bad"))},[e]),$}const T=({key:a,before:e,after:$,outdated:o})=>({...ne(a,f(e),f($)),late:o}),me=({ns:a,release:e})=>t`<${ce} ns=${a} steps=${k(a,e.number)?.map(T)??[]} /><${N} clients=${e.clients} />`;async function ye(a,{number:e,comment:$,approved:o}){const{changes:n}=await D(a,e);return{ns:a,whole:!0,title:l("gray.promote.title",{ns:a}),form:{comment:$},steps:n.map(T),stored:{gray:e,conditional:!0,needsOverride:i=>i.review&&!o,send:(i,r)=>M(a,e,{...i,versions:U(r)})}}}function q({ns:a,release:e,all:$,brief:o,withProgress:n=!0,mayWrite:i=!0,onChanged:r,onAborted:d}){const[s,c]=g(null),[u,b]=g(!1),p=()=>c(null),C=()=>{p(),r(),d?.()};return t`<section class="part gray" aria-label=${l("gray.name",{n:e.number})}>
+    <div class="row"><span class="badge warn"><${z} name="gray" />${l("gray.name",{n:e.number})}</span>
       <strong>${R(O(e))}</strong>
-      <span class="quiet">${e.author} · <${Y} ms=${e.timeMs} />${e.comment&&` · “${e.comment}”`}</span>
+      <span class="quiet">${e.author} · <${B} ms=${e.timeMs} />${e.comment&&` · “${e.comment}”`}</span>
       ${!n&&t`<${F} counts=${e} except=${["applied"]} />`}
       <span class="spacer"></span>
       ${i&&t`
@@ -43,7 +43,7 @@ import{html as t,useState as g,useEffect as j}from"../vendor/ui.js";import{b5 as
     ${n&&t`<${ae} ns=${a} name=${e.keys.length===1?e.keys[0].key:""} counts=${e} gray=${e.number} />`}
     ${se(e,$).map(m=>t`<p key=${m.number} class="quiet">${l("gray.above",{n:m.number})}</p>`)}
     ${o?t`<details onToggle=${m=>b(m.target.open)}><summary>${l("gray.details")}</summary>
-        ${u&&t`<${me} ns=${a} release=${e} />`}</details>`:t`<${P} clients=${e.clients} />`}
+        ${u&&t`<${me} ns=${a} release=${e} />`}</details>`:t`<${N} clients=${e.clients} />`}
     ${s==="abort"&&t`<${pe} ns=${a} release=${e} onClose=${p} onDone=${C} />`}
     ${s==="widen"&&t`<${ge} ns=${a} release=${e} onClose=${p} onDone=${()=>{p(),r()}} />`}
   </section>`}var fe=Object.freeze({__proto__:null,ChangeList:v,GrayReleasePanel:q});export{de as A,v as C,q as G,fe as g};

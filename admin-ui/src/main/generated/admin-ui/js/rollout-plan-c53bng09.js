@@ -1,12 +1,12 @@
-import{html as i}from"../vendor/ui.js";import{bd as $,t as l,be as u,P as h,bf as v,bg as b,bh as m,bi as g,bj as w}from"./app.js";import{a as k}from"./recipients-iju4ccfi.js";import{e as S,S as q,C as y}from"./home-ezcfd9fq.js";const P=5,x=24*u.hours,p=16,d=e=>w(e).slice(0,p);function f(e,a,s,t){const n=s?.steps.length>0&&a.length>0,o={...s,...t&&{override:t,comment:"preview"}},{answer:r,error:c}=h(n?()=>v(e,a,o):null,P,[s,t,a]);return{answer:r,error:c,ready:!n||!!(r&&!c)}}function C({preview:{answer:e,error:a}}){if(a||!e)return null;const{reach:s,holdMs:t}=e;return i`<div class="part" id="steps-preview"><${q} rollout=${e} /><p class="quiet">${l("rollout.preview",{time:b(s.steps.length*t)})}</p>
-    <${y} rollout=${e} /></div>`}function I({preview:{answer:e,error:a},confirms:s}){if(!e||a&&s)return null;const{reach:t}=e;return i`${!t.total&&i`<p class="banner warn">${l(e.allowUnverified?"rollout.unobserved.allowed":"rollout.unobserved")}</p>`}
+import{html as i}from"../vendor/ui.js";import{bj as $,t as l,bk as u,a8 as h,bl as v,bm as b,bn as m,bo as g,bp as w}from"./app.js";import{a as k}from"./recipients-iwt6hbqb.js";import{e as S,S as q,C as y}from"./home-chmp6nfz.js";const x=5,P=24*u.hours,p=16,d=e=>w(e).slice(0,p);function C(e,a,s,t){const n=s?.steps.length>0&&a.length>0,o={...s,...t&&{override:t,comment:"preview"}},{answer:r,error:c}=h(n?()=>v(e,a,o):null,x,[s,t,a]);return{answer:r,error:c,ready:!n||!!(r&&!c)}}function I({preview:{answer:e,error:a}}){if(a||!e)return null;const{reach:s,holdMs:t}=e;return i`<div class="part" id="steps-preview"><${q} rollout=${e} /><p class="quiet">${l("rollout.preview",{time:b(s.steps.length*t)})}</p>
+    <${y} rollout=${e} /></div>`}function f({preview:{answer:e,error:a},confirms:s}){if(!e||a&&s)return null;const{reach:t}=e;return i`${!t.total&&i`<p class="banner warn">${l(e.allowUnverified?"rollout.unobserved.allowed":"rollout.unobserved")}</p>`}
     ${s&&t.firstStepReachesAll&&t.total>1&&i`<${k} name="uncanaried" text=${l("rollout.noCanary",{n:t.total})} />`}`}function M({form:e,onChange:a,children:s}){const t=o=>r=>a({...e,[o]:r.target.value}),n=$(e.steps);return i`<div class="audience">
     <div class="question">
       <label class="field"><span>${l("rollout.steps")}</span>
         <input name="steps" required autocomplete="off" aria-describedby="steps-hint" aria-invalid=${String(!n)} value=${e.steps} onInput=${t("steps")}
           ref=${o=>{o?.setCustomValidity(n?"":l("rollout.steps.invalid"))}} /></label>
       <div class="hold"><label class="field"><span>${l("rollout.hold")}</span>
-          <input name="hold" type="number" required min="1" max=${x/u[e.unit]} step="any" value=${e.hold} onInput=${t("hold")} /></label>
+          <input name="hold" type="number" required min="1" max=${P/u[e.unit]} step="any" value=${e.hold} onInput=${t("hold")} /></label>
         <select name="unit" aria-label=${l("rollout.unit")} value=${e.unit} onChange=${t("unit")}>
           ${Object.keys(u).map(o=>i`<option value=${o}>${l(`rollout.unit.${o}`)}</option>`)}</select></div>
       <label class="field"><span>${l("rollout.harm")}</span>
@@ -23,4 +23,4 @@ import{html as i}from"../vendor/ui.js";import{bd as $,t as l,be as u,P as h,bf a
     ${e.scheduled&&i`<label class="choice"><input type="datetime-local" name="start" required aria-label=${l("rollout.time")} min=${d(Date.now()+u.minutes)}
         ref=${n=>{n?.setCustomValidity(t?l("rollout.time.skipped"):"")}} step=${e.at.length>p?"any":60} value=${e.at} onInput=${n=>a({...e,at:n.target.value})} /><span class="quiet">${g()}</span></label>
       <span class=${t?"banner bad":"quiet"} role="status">${l(t?"rollout.time.skipped":"rollout.later.note")}</span>`}
-  </div>`}export{C as P,M as S,I as a,E as b,f as u};
+  </div>`}export{I as P,M as S,f as a,E as b,C as u};

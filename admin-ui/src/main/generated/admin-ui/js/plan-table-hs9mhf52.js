@@ -1,0 +1,23 @@
+import{html as i,useState as k,useRef as E,useEffect as P}from"../vendor/ui.js";import{z as g,a2 as M,t as c,Z as y,bh as T,x as v,R as C,aa as V,ac as A,bd as N,bi as B,V as S,O as x,F as q,B as R}from"./app.js";import{H as j}from"./config-olhw2drw.js";const D=400,w=/\.(?:ya?ml|properties|json)$/i;function I(r){const a=r.filter(e=>e.kind!=="same"),n=e=>a.flatMap(s=>!!s.after===e?s.key:[]).join(`
+`);return a.length>1?{written:n(!0),deleted:n(!1)}:{}}function K({ns:r,name:a,before:n,after:e,written:s,deleted:o},$){const[u,l]=[s,o].map(d=>d?d.split(`
+`):[]);return T(r,{key:a,before:n,after:e,...s||o?{writtenKeys:u,deletedKeys:l}:{}},$)}function O({ns:r,name:a,before:n,after:e,written:s,deleted:o},$){const[u,l]=k(null),p=E(0);return P(()=>{if(!$)return;const d=new AbortController,m=setTimeout(async()=>{const h=await K({ns:r,name:a,before:n,after:e,written:s,deleted:o},d.signal).catch(t=>({failure:t.message}));d.signal.aborted||l(h)},p.current);return p.current=D,()=>{clearTimeout(m),d.abort()}},[r,a,n,e,s,o,$]),u}function F({change:{name:r,condition:a,before:n,after:e,overriddenBy:s}}){const[o,$]=e===void 0?["bad",c("properties.removed")]:n===void 0?["ok",c("properties.added")]:["",c("import.changed")],u=[n,e].filter(l=>l!==void 0).map(l=>v(l&&l===l.trim()?l:`"${l}"`));return i`<li><span class="badge flat ${o}">${$}</span>
+    <span class="mono"><${C} name=${r} /> = ${u.join(" → ")}
+      ${a&&i`<span class="quiet"> (${v(a)})</span>`}
+      ${s&&i` <strong>${c("properties.overriddenBy",{key:v(s)})}</strong>`}</span></li>`}function H({diff:{removed:r,changed:a,added:n,overridden:e,changes:s,problem:o}}){const $=r+a+n;if(!$)return i`<p class="quiet">${o?c("properties.incomparable"):c("properties.none")}</p>`;const u={removed:y(r),changed:y(a),added:y(n)},l=$>s.length&&c("delivery.cut",{shown:y(s.length),total:y($)});return i`<p class="quiet">${c("properties.counts",u)} ${l}</p>
+    ${e&&i`<p class="banner warn">${c("properties.overridden",{n:y(e)})}</p>`}
+    <ul tabindex="0">${s.map(p=>i`<${F} change=${p} />`)}</ul>`}function L(r){const[a,n]=M(()=>Promise.resolve(!0)),e=O(r,!!n),s=e?.failure?c("properties.failed",{reason:e.failure}):!e&&c("properties.comparing"),o=e?.properties?i`<${H} diff=${e.properties} />`:s&&w.test(r.name)&&i`<p class="quiet">${s}</p>`;return(o||!e)&&i`<tr class="property-changes" ref=${a}><td colspan="5">${o}</td></tr>`}const U=({key:r,before:a,after:n})=>w.test(r)&&[a,n].every(e=>!e||g(e));function _({ns:r,name:a,before:n,after:e,together:s}){const o=[n,e].flatMap(u=>u??[]);return o.every(g)&&(w.test(a)||o.some(({value:u})=>/[:=]/.test(u)))&&i`<${L} key=${a} ns=${r} name=${a} before=${n?.value} after=${e?.value} ...${s} />`}const z=500;function G({step:r,expanded:a,onEdit:n}){const{key:e,before:s,after:o}=r,{values:$,masked:u}=B(e,[s,o]),[l,p]=k(u),d=m=>n([j(r,{value:m.target.value.replaceAll(`
+`,R(o.value)),encoding:"utf-8"})]);return i`<div class="change">${!a&&i`${$[0]} → ${l&&$[1]} `}${l?i`<button type="button" class="plain reveal" aria-label=${`${c("change.reveal")} ${e}`} onClick=${()=>p(!1)}>${c("change.reveal")}</button>`:i`<textarea class="mono" rows=${Math.min(8,o.value.split(`
+`).length)} spellcheck=${!1} aria-label=${c("key.editor",{name:e})}
+        value=${o.value.replaceAll(`\r
+`,`
+`)} onInput=${d}></textarea>`}</div>`}function W({ns:r,steps:a,open:n="",left:e=[],onLeft:s,onEdit:o,linkOf:$,actionOf:u}){const[l,p]=k(n);P(()=>{n&&p(n)},[n]);const d=V(a,[],z),m=I(a.filter(t=>!e.includes(t.key))),h=({key:t,before:f,after:b})=>i`<tr key="seen"><td colspan="5"><${S} name=${t} before=${f??x} after=${b??x}
+    labels=${[f&&!f.version?c("history.now"):q(f),c(b?"publish.after":"publish.deleted")]} /></td></tr>`;return i`<table class="plan stacked"><tbody>${d.rows.map(t=>i`<tr key=${t.key}>
+      ${s&&a.length>1&&i`<td><input type="checkbox" aria-label=${t.key} checked=${!e.includes(t.key)}
+        onChange=${f=>s(f.target.checked?e.filter(b=>b!==t.key):[...e,t.key])} /></td>`}
+      <th scope="row" class="mono long">${$?.(t.key)??i`<${C} name=${t.key} />`}</th><td><span class="badge flat ${t.after?"":"bad"}">${c(`import.${t.kind}`)}</span></td>
+      <td class="plan-change">${o&&t.after&&g(t.after)?i`<${G} step=${t} expanded=${l===t.key} onEdit=${o} />`:l!==t.key&&i`<${N} name=${t.key} before=${t.before} after=${t.after} />`}</td>
+      <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(l===t.key)} aria-label=${`${c("releases.see")} ${t.key}`}
+        onClick=${()=>p(l===t.key?"":t.key)}>${c("releases.see")}</button>${u?.(t.key)}</td></tr>
+    <${_} ns=${r} name=${t.key} before=${t.before} after=${t.after} together=${m} />
+    ${l===t.key&&h(t)}`)}</tbody></table>
+  <${A} ...${d} />`}export{W as P,U as l};
