@@ -33,7 +33,7 @@ latchkey() {
     "access status "*) command latchkey "$@" || [ $? = 8 ] ;; # 8: anonymous access is allowed
     "rollout status "*) command latchkey "$@" || [ $? = 10 ] ;; # without instances, it pauses
     "put "*" --wait "*) { command latchkey "$@" 2>&1 || true; } | grep 'no instance is subscribed' ;; # no application runs here
-    "rm "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
+    "rm "* | "access close "* | *" --force-release "*) command latchkey "$@" <<<yes ;;
     "watch "* | *" --watch "*) command latchkey "$@" & ;;
     "sync "*"--once "*) command latchkey "$@" ;;
     "sync "*) command latchkey "$@" & ;;

@@ -148,7 +148,8 @@ public final class AccessCommand extends CommandGroup {
                 json.put("open", open).put("changed", false).set("rules", Json.tree(rules));
                 return new CommandResult(json, "dry run; nothing was changed");
             } else if (open) {
-                confirmation.require(this, "deny these clients? They keep their locks until their sessions end.");
+                confirmation.require(
+                        this, "deny all unauthenticated clients? They keep their locks until their sessions end.");
             }
             send("DELETE", ROLES + "/" + Role.ANONYMOUS, null);
             json.put("open", false).put("changed", open).putArray("rules");
