@@ -6,11 +6,11 @@ test('parses one rule per line and skips blank lines', () => {
   assert.deepEqual(access.parseRules(' read config:orders \n\n\tlock lock:a\r\n'), ['read config:orders', 'lock lock:a']);
 });
 
-test('converts between keys and audit resources', () => {
-  assert.deepEqual(access.parseKeyTarget(access.keyTarget('orders', 'db/url')), ['orders', 'db/url']);
-  assert.deepEqual(access.recordTargets({ target: 'config:orders/', keys: ['a', 'b/c'] }), ['config:orders/a', 'config:orders/b/c']);
-  assert.deepEqual(access.recordTargets({ target: 'user ann' }), ['user ann']);
-  for (const target of ['config:orders', 'config:', 'user ann', 'lock', 'session']) assert.equal(access.parseKeyTarget(target), null);
+test('finds an audit record by its keys, its token and its lock', () => {
+  const names = (/** @type {Parameters<typeof access.recordTargets>[0]} */ record) => access.recordTargets(record).filter(Boolean);
+  assert.deepEqual(names({ target: 'gray release 1 of config:orders', namespace: 'orders', keys: ['a', 'b/c'] }).slice(1), ['config:orders/a', 'config:orders/b/c']);
+  assert.deepEqual(names({ target: 'token 7', targetName: 'ci' }), ['token 7', 'ci']);
+  assert.deepEqual(names({ target: 'lock', path: '/locks/job' }), ['lock', '/locks/job']);
 });
 
 test('the anonymous role is not assignable', () => {
@@ -58,12 +58,4 @@ test('finds resources that are writable but not readable', () => {
   assert.deepEqual(access.writeOnlyTargets(['read config:orders', 'write config:orders-eu']), ['config:orders-eu']);
   assert.deepEqual(access.writeOnlyTargets(['read config:or*', 'write config:orders-eu', 'read path:/', 'write path:/a']), []);
   assert.deepEqual(access.writeOnlyTargets(['read config:', 'write billing/x']), []);
-});
-
-test('splits audit details without splitting user input', () => {
-  assert.deepEqual(access.parseAuditDetail('roles viewer -> admin and editor, new password'),
-    [{ field: 'roles', values: ['viewer', 'admin and editor'] }, { field: 'password', values: [] }]);
-  assert.deepEqual(access.parseAuditDetail('description none -> for Ann, Ben, review none -> true'),
-    [{ field: 'description', values: ['none', 'for Ann, Ben'] }, { field: 'review', values: ['none', 'true'] }]);
-  assert.deepEqual(access.parseAuditDetail('12 times, since 14:00'), [{ field: '', values: ['12 times, since 14:00'] }]);
 });

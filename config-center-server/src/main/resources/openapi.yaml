@@ -3553,7 +3553,7 @@ paths:
       parameters:
         - {name: since, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
         - {name: until, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
-        - {name: who, in: query, schema: {type: string}, description: "Only actions of this identity, as recorded in `who`"}
+        - {name: who, in: query, schema: {type: string}, description: "Only actions of this identity, as recorded in `who`, or of the tokens with this name"}
         - {name: action, in: query, description: "The action as recorded, such as `delete`", schema: {type: string}}
         - {name: key, in: query, description: "A namespace or key such as `orders/pool.max`. Includes its child keys, approvals, settings and gray releases", schema: {type: string}}
         - {name: target, in: query, description: "The target as recorded, such as `config:orders/pool.max`", schema: {type: string}}
@@ -4179,16 +4179,20 @@ components:
       properties:
         timeMs: {type: integer, format: int64}
         who: {type: string}
+        whoName: {type: string, description: "The name of the access token in who, even after its revocation"}
         from: {type: string}
         door: {type: string}
-        action: {type: string}
+        action: {type: string, description: "What the identity did, such as make, delete, promote, abort, force release or revoke"}
         target: {type: string}
+        targetName: {type: string, description: "The name of the access token in target, even after its revocation"}
         result: {type: string}
+        count: {type: integer, description: The number of failed sign-ins that the record aggregates}
         detail: {type: string, description: "Details of the change, without secrets, such as roles viewer -> admin"}
         zxid: {$ref: "#/components/schemas/Zxid"}
         number: {type: integer, format: int64, description: "Sequence number in the audit log, without gaps"}
         kind: {type: string, description: "Retention category: administration, namespaces, changes, sign-ins, reads or denials. A record evicts only records of the same category"}
-        keys: {type: array, items: {type: string}, description: "The keys of a gray release, a rollout or a large release. For a release, the target is the namespace followed by a slash"}
+        namespace: {type: string, description: The namespace that the record concerns}
+        keys: {type: array, items: {type: string}, description: "The keys in that namespace. For a large release, the target is the namespace followed by a slash"}
         path: {type: string, description: "The znode of the lock, or the common ancestor of several"}
         release: {type: integer, description: The release that changed the keys}
         releaseKind: {type: string, enum: [CHANGE, ROLLBACK, OVERRIDE], description: The kind of that release}

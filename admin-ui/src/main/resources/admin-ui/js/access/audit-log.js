@@ -5,7 +5,7 @@ import { saveFile } from '../components/file-buttons.js';
 import { Popup } from '../components/popup.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
-import { ACTIONS, parseAuditDetail, parseKeyTarget, parseTimeFilter, recordTargets } from '../logic/access.js';
+import { ACTIONS, keyTarget, parseTimeFilter, recordTargets } from '../logic/access.js';
 import { sortableTime, toCsv, toJsonLines } from '../logic/csv.js';
 import { matches } from '../logic/filter.js';
 import { link, route, toast } from '../state.js';
@@ -33,9 +33,16 @@ const applyFilter = event => {
   location.hash = `${link('access', 'audit')}?${new URLSearchParams(filter)}`;
 };
 
-function TargetLink({ target }) {
-  const key = parseKeyTarget(target);
-  return key ? html`<a class="mono" href=${link('config', ...key)}>${target}</a>` : html`<span class="mono">${target}</span>`;
+const KEYS_SHOWN = 3;
+
+/** A token's name is shown with its ID, because any user can choose the name. */
+const named = (id, name) => (name ? `${name} (${id})` : id);
+
+function Target({ record: { target, targetName, namespace, keys = [] } }) {
+  const keyLink = (key, text) => html`<a href=${link('config', namespace, key)}>${text}</a> `;
+  if (keys.length === 1 && target === keyTarget(namespace, keys[0])) return html`<span class="mono">${keyLink(keys[0], target)}</span>`;
+  return html`<span class="mono">${named(target, targetName)}</span>
+    <div class="mono">${keys.slice(0, KEYS_SHOWN).map(key => keyLink(key, key))}${keys.length > KEYS_SHOWN && `+${formatNumber(keys.length - KEYS_SHOWN)}`}</div>`;
 }
 
 const COLUMNS = ['when', 'who', 'address', 'door', 'action', 'target', 'result'];
@@ -45,25 +52,20 @@ const way = r => (r.says && r.way !== 'UI' ? `${r.way} (${r.says.split(' ')[0]})
 
 const AuthMethod = ({ record: r }) => html`<span title=${r.says && t('audit.says', { says: r.says })}>${way(r)}</span>`;
 
+const csvRow = r => [sortableTime(r.timeMs), named(r.who, r.whoName), r.from, r.door, r.action, named(r.target, r.targetName),
+  r.detail ? `${r.result}: ${r.detail}` : r.result, way(r), (r.keys ?? []).map(key => `${r.namespace}/${key}`).join('\n')];
+
 const FILES = {
-  csv: records => toCsv([[...COLUMNS, 'way'].map(name => t(`access.${name}`)), ...records.map(r => [sortableTime(r.timeMs), r.who, r.from, r.door, r.action, r.target, result(r), way(r)])]),
+  csv: records => toCsv([[...COLUMNS, 'way', 'keys'].map(name => t(`access.${name}`)), ...records.map(csvRow)]),
   jsonl: toJsonLines,
 };
 
-const result = r => (r.detail ? `${r.result}: ${r.detail}` : r.result);
+const OUTCOMES = ['done', 'begun', 'refused'];
 
-const OUTCOMES = ['done', 'refused'];
-
-/** A value includes any following text that is not a known field. */
-const valueOf = (field, value) => (field && ['none', 'true'].includes(value) ? t(`detail.${value}`) : field.endsWith('Ms') ? value.replace(/^\d{1,15}\b/, ms => formatDateTime(Number(ms))) : value);
-
-const changed = detail => parseAuditDetail(detail)
-  .map(({ field, values }) => [field && t(`detail.${field}`), values.map(value => valueOf(field, value)).join(' → ')].filter(Boolean).join(' ')).join(', ');
-
-/** The result column. The server aggregates failed sign-ins into one record per minute. */
-function Outcome({ record: r }) {
-  const [, n] = /^refused (\d+) times$/.exec(r.result) ?? [];
-  return html`<span title=${r.detail}>${n ? t('outcome.times', { n: formatNumber(Number(n)) }) : OUTCOMES.includes(r.result) ? t(`outcome.${r.result}`) : r.result}${r.detail && ` · ${changed(r.detail)}`}</span>`;
+/** The result column. The server aggregates failed sign-ins into one record with a count. */
+function outcome({ count, result, detail }) {
+  const label = OUTCOMES.includes(result) ? t(`outcome.${result}`) : result;
+  return [count ? t('outcome.times', { n: formatNumber(count) }) : label, detail].filter(Boolean).join(' · ');
 }
 
 /** Translates a known action; returns an unknown one unchanged. */
@@ -87,28 +89,20 @@ function Download({ load: all }) {
     items=${['csv', 'jsonl'].map(kind => ({ id: `audit-${kind}`, name: t(`audit.${kind}`), icon: 'download', disabled: busy, act: () => load(kind) }))} />`;
 }
 
-/** Resolves the actor of a record: a token ID becomes the token's name while the token exists. */
-function useNames() {
-  const { answer } = usePolled(() => api.tokens({}), FILTERED_SECONDS);
-  const names = new Map(answer?.tokens.map(token => [`token ${token.id}`, token.name]));
-  return r => names.get(r.who) ?? r.who;
-}
-
 export function AuditLog() {
   const who = route.value.query.get('who') ?? '';
   const target = route.value.query.get('target') ?? '';
   const action = route.value.query.get('action') ?? '';
   const { since, until } = parseTimeFilter(route.value.query);
   const filtered = Boolean(who || target || action || since || until);
-  const nameOf = useNames();
-  const filter = ({ records }) => records.filter(r => matches(who, r.who, nameOf(r)) && recordTargets(r).some(one => matches(target, one)));
+  const filter = ({ records }) => records.filter(r => matches(who, r.who, r.whoName) && matches(target, ...recordTargets(r)));
   const loadRecords = limit => api.audit({ limit, action, since, until });
   const { answer, error } = usePolled(() => loadRecords(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
   const records = answer && filter(answer).slice(0, SHOWN);
   /** Shows the date only on the first record of each day. */
   const when = (r, i) => html`<time title=${formatDateTime(r.timeMs)}>${i > 0 && formatDate(records[i - 1].timeMs) === formatDate(r.timeMs) ? '' : html`<div>${formatDate(r.timeMs)}</div>`}${formatTime(r.timeMs)}</time>`;
   const row = (r, i) => ({ key: r.number ?? r.zxid + r.target, cells: [
-    when(r, i), html`<span title=${r.who}>${nameOf(r)}</span>`, r.from || '–', html`<${AuthMethod} record=${r} />`, actionLabel(r.action), html`<${TargetLink} target=${r.target} />`, html`<${Outcome} record=${r} />`,
+    when(r, i), named(r.who, r.whoName), r.from || '–', html`<${AuthMethod} record=${r} />`, actionLabel(r.action), html`<${Target} record=${r} />`, outcome(r),
   ] });
   return html`
     <h2>${t('access.audit')}</h2>

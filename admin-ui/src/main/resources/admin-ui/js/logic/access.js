@@ -35,17 +35,10 @@ export const passwordErrorKey = error => (error.status === 403 ? 'account.wrong'
 export const keyTarget = (namespace, key) => `config:${namespace}/${key}`;
 
 /**
- * Parses a resource name. Returns null if it is not a key.
- * @param {string} target
- * @return {[namespace: string, key: string]|null}
+ * Returns the names by which a filter finds an audit record.
+ * @param {{target: string, targetName?: string, path?: string, namespace?: string, keys?: string[]}} record
  */
-export function parseKeyTarget(target) {
-  const [, namespace, key] = /^config:([^/]+)\/(.+)$/s.exec(target) ?? [];
-  return key ? [namespace, key] : null;
-}
-
-/** Returns the resources of an audit record. A large release lists its keys separately. @param {{target: string, keys?: string[]}} record */
-export const recordTargets = record => record.keys?.map(key => record.target + key) ?? [record.target];
+export const recordTargets = ({ target, targetName, path, namespace = '', keys = [] }) => [target, targetName, path, ...keys.map(key => keyTarget(namespace, key))];
 
 /** The role of unauthenticated clients on the client port. */
 export const ANONYMOUS = 'anonymous';
@@ -86,24 +79,11 @@ export function permissionGrid(rules) {
 
 const DAY_MS = 86_400_000;
 
-/** Field names that appear in audit record details. */
-const FIELDS = ['as', 'auditReads', 'bytes', 'check', 'color', 'description', 'disabled', 'expiresMs', 'formats', 'name', 'nodes', 'releaseDays', 'releases',
-  'review', 'reviewEndAsked', 'reviewEndAskedBy', 'reviewOverlays', 'revisionDays', 'revisions', 'roles', 'rules', 'signedOut', 'user'];
-const NEXT = new RegExp(`, (?=new password(?:, |$)|(?:${FIELDS.join('|')}) )`);
-
-/**
- * Splits a detail such as `roles viewer -> admin, new password` into changes. Text without a known field is returned unchanged.
- * @param {string} detail
- * @return {{field: string, values: string[]}[]}
- */
-export const parseAuditDetail = detail => detail.split(NEXT).map(piece => {
-  const field = piece === 'new password' ? 'password' : piece.slice(0, piece.indexOf(' '));
-  if (field === 'password') return { field, values: [] };
-  return FIELDS.includes(field) ? { field, values: piece.slice(field.length + 1).split(' -> ') } : { field: '', values: [piece] };
-});
-
 /** Action names in audit records. */
-export const ACTIONS = ['make', 'change', 'delete', 'describe', 'expire', 'rotate', 'end overlap', 'change ACL', 'override review', 'sign in', 'sign out', 'transfer', 'back up', 'override ACL', 'read'];
+export const ACTIONS = ['make', 'change', 'delete', 'describe', 'change ACL', 'draft', 'discard', 'approve', 'decline', 'override review', 'override rollout',
+  'schedule', 'start', 'pause', 'resume', 'promote', 'complete', 'abort', 'cancel', 'roll back', 'supersede', 'purge deleted keys', 'purge history',
+  'force release', 'remove waiter', 'close', 'sign in', 'sign out', 'disable', 'enable', 'rotate', 'end overlap', 'revoke', 'expire',
+  'transfer', 'back up', 'override ACL', 'read'];
 
 /**
  * Parses the URL's time filter into epoch milliseconds; 0 means unbounded. `day` is in local time.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.audit.AuditRetentionClass;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
@@ -22,7 +21,6 @@ import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.rollout.RolloutEvents;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.authz.AccessStore;
-import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.webhook.Webhook;
 import io.latchkey.server.webhook.WebhookCredentials;
@@ -210,7 +208,10 @@ public final class AgedState {
         };
         String action = kind == AuditRetentionClass.READS ? "read" : "change";
         String result = kind == AuditRetentionClass.DENIALS ? "refused" : "done";
-        Request request = AuditEventRecorder.request(tree, RequestAttribution.SERVER, action, target, result);
+        JsonObject fields = JsonObject.of(
+                "who", "server", "from", "", "door", "server", "action", action, "target", target, "result", result,
+                "detail", "");
+        Request request = new Request.SetData(AUDIT, fields.toBuffer().getBytes(), Request.ANY_VERSION);
         for (int i = 0; i < records; i++) {
             submit(leader, List.of(request));
         }

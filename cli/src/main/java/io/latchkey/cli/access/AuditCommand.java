@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
             "  latchkey audit orders --action delete --since 2026-11-27 --until '2026-11-28 09:00'",
             "  latchkey audit --since 1h -o json | jq -c '.records[]'",
             "",
-            "SOURCE is http, client port or server. CLIENT identifies the endpoint or library; text in"
+            "SOURCE is http, client port or server. CLIENT identifies the endpoint or library; its text in"
                     + " parentheses is reported by the client and is not verified."
         })
 public final class AuditCommand extends AdminCommand {
@@ -51,13 +51,14 @@ public final class AuditCommand extends AdminCommand {
     @Option(
             names = "--action",
             paramLabel = "ACTION",
-            description = "Filter by the ACTION column, for example make, change, delete or 'sign in'.")
+            description =
+                    "Filter by the ACTION column, for example make, change, delete, promote, abort or 'force release'.")
     private @Nullable String action;
 
     @Option(
             names = "--actor",
             paramLabel = "NAME",
-            description = "Filter by user, or by 'token ID' for an access token or a login.")
+            description = "Filter by user, by the name of an access token, or by 'token ID'.")
     private @Nullable String principal;
 
     @Option(
@@ -80,6 +81,11 @@ public final class AuditCommand extends AdminCommand {
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
         JsonNode answer = queryNode("/access/audit" + query);
         Table table = Table.of("TIME=timeMs, USER=who, ADDRESS=from, SOURCE=door, ACTION, TARGET, RESULT, CLIENT=way")
+                .with(
+                        "USER",
+                        record -> record.path("who").asText()
+                                + inParentheses(record.path("whoName").asText()))
+                .with("TARGET", AuditCommand::target)
                 .with("RESULT", AuditCommand::result)
                 .with("CLIENT", AuditCommand::channel);
         CommandResult records = new CommandResult(answer, table.rows(answer.path("records")));
@@ -96,14 +102,28 @@ public final class AuditCommand extends AdminCommand {
                                 + String.join(", ", AuditRecord.ACTIONS));
     }
 
+    /** Adds the name of a token, or the keys that neither the target nor the detail names. */
+    private static String target(JsonNode record) {
+        String target = record.path("target").asText();
+        JsonNode keys = record.path("keys");
+        if (keys.isEmpty() || target.contains("/")) {
+            return target + inParentheses(record.path("targetName").asText());
+        }
+        return target
+                + inParentheses(keys.get(0).asText() + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : ""));
+    }
+
+    private static String inParentheses(String text) {
+        return text.isEmpty() ? "" : " (" + text + ")";
+    }
+
     private static String result(JsonNode record) {
         String detail = record.path("detail").asText();
         return record.path("result").asText() + (detail.isEmpty() ? "" : ": " + detail);
     }
 
     private static String channel(JsonNode record) {
-        String clientInfo = record.path("says").asText();
-        return record.path("way").asText() + (clientInfo.isEmpty() ? "" : " (" + clientInfo + ")");
+        return record.path("way").asText() + inParentheses(record.path("says").asText());
     }
 
     private static String with(String name, @Nullable String value) {

@@ -78,6 +78,19 @@ class AuditCommandTest {
     }
 
     @Test
+    void the_table_names_the_keys_of_a_gray_release_and_a_revoked_token() {
+        assertThat(run("put", "trial/a", "0").exitCode()).isZero();
+        assertThat(run("gray", "start", "trial/a", "1", "--percent", "10").exitCode())
+                .isZero();
+        assertThat(run("gray", "abort", "trial", "1").exitCode()).isZero();
+        assertThat(query("trial/a", "--action", "abort")).containsExactly("abort gray release 1 of config:trial (a)");
+
+        String id = run("tokens", "create", "ci", "--role", "viewer").out().split("_", 3)[1];
+        assertThat(run("tokens", "revoke", id).exitCode()).isZero();
+        assertThat(query("--action", "revoke")).containsExactly("revoke token " + id + " (ci)");
+    }
+
+    @Test
     void invalid_time_action_or_option_is_reported_with_advice() {
         CliRun time = run("audit", "--until", "yesterday");
         assertThat(time.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -7,6 +7,7 @@ import io.latchkey.server.common.Timeouts;
 import io.latchkey.server.common.TraceLogContext;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authz.RequestAttribution;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.DataTree;
@@ -90,10 +91,13 @@ public final class AuditEventRecorder {
         Future<?> notified = writePending(view)
                 .onFailure(e -> log.warn("cannot write audit records; retrying at the next flush: {}", e.toString()));
         FailedSignIns due = drainDue();
-        return due.count() == 0
-                ? notified
-                : add(view, due.sources(), "sign in", "session", "refused " + due.count() + " times")
-                        .compose(done -> notified);
+        if (due.count() == 0) {
+            return notified;
+        }
+        JsonObject refusals = AuditRecord.buildFields(
+                        due.sources(), "sign in", "session", "refused " + due.count() + " times", "")
+                .put("count", due.count());
+        return add(view, due.sources(), refusals).compose(done -> notified);
     }
 
     /** Writes the pending records before the server stops. Never fails. Call on the view's event loop. */
@@ -122,11 +126,20 @@ public final class AuditEventRecorder {
     }
 
     /**
-     * Returns a request that writes a record atomically with the change it describes, or null if there are no users.
+     * Returns a request that records the override of a control atomically with the change, or null if there are no
+     * users.
      */
-    public static @Nullable Request request(
-            DataTree tree, RequestAttribution by, String action, String target, String result) {
-        return request(tree, AuditRecord.buildFields(by, action, target, result, ""));
+    public static @Nullable Request override(
+            DataTree tree, RequestAttribution by, String action, String namespace, List<String> keys, String reason) {
+        JsonObject fields = AuditRecord.buildFields(
+                by, action, Resource.namespace(namespace).toString(), "done", reason);
+        // The records of the change itself list all of its keys, and also name the identity.
+        return request(
+                tree,
+                keys.isEmpty()
+                        ? fields
+                        : AuditRecord.withKeys(
+                                fields, AuditRecord.partitionKeys(keys).getFirst()));
     }
 
     private static @Nullable Request request(DataTree tree, JsonObject fields) {
@@ -137,7 +150,7 @@ public final class AuditEventRecorder {
         return new Request.SetData(AuditTrail.PATH, record, Request.ANY_VERSION);
     }
 
-    /** Like {@link #request}, for the cleanup of the locks under a path. */
+    /** Like {@link #override}, for the cleanup of the locks under a path. */
     public static @Nullable Request lockCleanup(DataTree tree, RequestAttribution by, String path, String detail) {
         return request(
                 tree,
@@ -177,15 +190,19 @@ public final class AuditEventRecorder {
      */
     public static Future<?> add(
             LocalTreeView view, RequestAttribution by, String action, String target, String result) {
-        Request record = request(view.tree(), by, action, target, result);
+        return add(view, by, AuditRecord.buildFields(by, action, target, result, ""));
+    }
+
+    private static Future<?> add(LocalTreeView view, RequestAttribution by, JsonObject fields) {
+        Request record = request(view.tree(), fields);
         if (record == null) {
             return Future.succeededFuture();
         }
         TraceLogContext trace = TraceLogContext.current();
         return view.submit(new Submission(0, 0, by.caller(), null, record))
                 .compose(AuditEventRecorder::requireAccepted)
-                .onFailure(e -> trace.runWith(() -> log.warn(
-                        "cannot write audit record: {} {}, {} by {}: {}", action, target, result, by, e.toString())))
+                .onFailure(e -> trace.runWith(
+                        () -> log.warn("cannot write audit record {}: {}", fields.encode(), e.toString())))
                 .transform(done -> Future.succeededFuture());
     }
 

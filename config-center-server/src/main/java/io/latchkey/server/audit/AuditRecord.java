@@ -4,6 +4,7 @@ import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.release.Release;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestOrigin;
+import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -30,13 +31,36 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             "change",
             "delete",
             "describe",
-            "expire",
-            "rotate",
-            "end overlap",
             "change ACL",
+            "draft",
+            "discard",
+            "approve",
+            "decline",
             "override review",
+            "override rollout",
+            "schedule",
+            "start",
+            "pause",
+            "resume",
+            "promote",
+            "complete",
+            "abort",
+            "cancel",
+            "roll back",
+            "supersede",
+            "purge deleted keys",
+            "purge history",
+            "force release",
+            "remove waiter",
+            "close",
             "sign in",
             "sign out",
+            "disable",
+            "enable",
+            "rotate",
+            "end overlap",
+            "revoke",
+            "expire",
             "transfer",
             "back up",
             "override ACL",
@@ -90,7 +114,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
         return buildFields(by, action, "config:" + namespace + "/", "done", "").put(KEYS, new JsonArray(keys));
     }
 
-    /** Lists the keys of the gray release or rollout that is the record's target. */
+    /** Lists the keys that the action on the record's target concerns. */
     static JsonObject withKeys(JsonObject fields, List<String> keys) {
         return fields.put(KEYS, new JsonArray(keys));
     }
@@ -199,7 +223,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
 
     /** Returns whether the record's targets include this one. */
     public boolean isAbout(String target) {
-        return target().equals(target) || keys().stream().anyMatch(key -> target.equals(target() + key));
+        return target().equals(target) || keys().stream().anyMatch(key -> target.equals("config:" + qualified(key)));
     }
 
     /**
@@ -221,7 +245,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
                 : new AuditRecord(timeMs, zxid, number, target().endsWith("/") ? fields : fields.put(DETAIL, ""));
     }
 
-    /** Returns the record as shown to users. */
+    /** Returns the record as shown to users, who need not parse its target for the namespace and the keys. */
     public JsonObject json() {
         JsonObject json = storedFields.copy();
         if (!json.containsKey(DETAIL)) {
@@ -237,6 +261,13 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
                             + String.join(", ", first)
                             + (keys.size() > first.size() ? ", ..." : "")
                             + (text(DETAIL).isEmpty() ? "" : "; " + text(DETAIL)));
+        }
+        String[] name = Objects.requireNonNullElse(configuration(), "").split("/", 2);
+        if (!name[0].isEmpty()) {
+            json.put("namespace", name[0]);
+        }
+        if (name.length > 1 && !name[1].isEmpty() && !name[1].equals(Resource.OF_ALL)) {
+            json.put(KEYS, JsonArray.of(name[1]));
         }
         return json.put("timeMs", timeMs).put("zxid", Long.toString(zxid)).put("number", number);
     }

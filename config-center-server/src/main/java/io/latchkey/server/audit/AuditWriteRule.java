@@ -26,9 +26,11 @@ import io.vertx.core.Context;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,7 @@ public final class AuditWriteRule implements WriteRule {
         Records records = new Records(
                 before,
                 tree,
+                changes,
                 RequestAttribution.of(context.caller()),
                 ReleaseRule.releases(stores, before, after, changes, context));
         ReviewAudit reviews = new ReviewAudit(before, tree, context.caller());
@@ -188,7 +191,7 @@ public final class AuditWriteRule implements WriteRule {
             String[] parts = path.substring(ROLLOUTS.length()).split("/", -1);
             return parts.length == 2 ? "rollout " + parts[1] + " of config:" + parts[0] : null;
         } else if (path.startsWith(SETTINGS)) {
-            return "settings " + Resource.path(path);
+            return "settings config:" + path.substring(SETTINGS.length()).split("/", -1)[0];
         }
         return path.equals(Request.StoreMembers.PATH) ? "members" : null;
     }
@@ -197,19 +200,34 @@ public final class AuditWriteRule implements WriteRule {
     private final class Records {
         private final DataTree before;
         private final DataTree after;
+        private final List<Change> changes;
         private final RequestAttribution by;
+        private final ChangeActions actions;
         private final Map<String, Release> releases;
         private final List<JsonObject> records = new ArrayList<>();
+        private final Set<String> changedParents = new HashSet<>();
         private final Map<KeyAction, List<String>> keys = new LinkedHashMap<>();
 
         private record KeyAction(String action, String namespace) {}
 
         /** @param releases the releases that the transaction creates, by namespace */
-        Records(DataTree before, DataTree after, RequestAttribution by, Map<String, Release> releases) {
+        Records(
+                DataTree before,
+                DataTree after,
+                List<Change> changes,
+                RequestAttribution by,
+                Map<String, Release> releases) {
             this.releases = releases;
             this.before = before;
             this.after = after;
+            this.changes = changes;
             this.by = by;
+            this.actions = new ChangeActions(before, after, access, by);
+            for (Change change : changes) {
+                if (change instanceof Change.OfNode node) {
+                    changedParents.add(ZPath.parent(node.path()));
+                }
+            }
         }
 
         void add(AuditedLocation place, String action) {
@@ -220,20 +238,20 @@ public final class AuditWriteRule implements WriteRule {
             } else if (target == null || isOmitted(path, action)) {
                 return;
             } else if (path.startsWith(GRAY) || path.startsWith(ROLLOUTS)) {
-                addPending(path, action, target);
+                addPending(path, target);
             } else if (target.startsWith(KEYS) && target.indexOf('/') > 0) {
                 int slash = target.indexOf('/');
                 keys.computeIfAbsent(
-                                new KeyAction(named(path, action), target.substring(KEYS.length(), slash)),
+                                new KeyAction(actions.of(path, action), target.substring(KEYS.length(), slash)),
                                 keyAction -> new ArrayList<>())
                         .add(target.substring(slash + 1));
             } else {
-                put(AuditRecord.buildFields(by, named(path, action), target, "done", detail(path)));
+                put(AuditRecord.buildFields(by, actions.of(path, action), target, "done", detail(path)));
             }
         }
 
         /** Only the transitions of a rollout are audited, not its bookkeeping or its eviction. */
-        private void addPending(String path, String action, String target) {
+        private void addPending(String path, String target) {
             PendingChange change = stores.compare(before, after, path);
             if (change == null
                     || change.step() == PendingChange.Step.UNCHANGED
@@ -241,32 +259,20 @@ public final class AuditWriteRule implements WriteRule {
                             && change.summary().isEmpty())) {
                 return;
             }
+            String action =
+                    stores.isPromoted(path, changes) ? "promote" : change.action();
             List<List<String>> parts = AuditRecord.partitionKeys(change.keys());
-            // The first record of a change lists all of its keys, so that a search for any of them finds the author.
-            for (List<String> part : change.step() == PendingChange.Step.CREATED ? parts : parts.subList(0, 1)) {
+            // A search for any key finds what users did, and the outcome. The steps in between list only the first
+            // keys.
+            boolean complete = change.step() == PendingChange.Step.CREATED
+                    || change.step() == PendingChange.Step.ENDED
+                    || !by.equals(RequestAttribution.SERVER);
+            for (List<String> part : complete ? parts : parts.subList(0, 1)) {
                 put(change.provenance()
                         .approval()
                         .addNamesTo(AuditRecord.withKeys(
                                 AuditRecord.buildFields(by, action, target, "done", change.summary()), part)));
             }
-        }
-
-        private String named(String path, String action) {
-            if (path.startsWith(AccessStore.SESSIONS + "/")) {
-                return action.equals("delete") ? "sign out" : "sign in";
-            } else if (path.equals(Request.StoreMembers.PATH)) {
-                return "change";
-            } else if (path.startsWith(DESCRIPTIONS)) {
-                return "describe";
-            }
-            Token was = action.equals("change") ? token(before, path) : null;
-            Token now = was == null ? null : token(after, path);
-            if (was == null || now == null) {
-                return action;
-            } else if (now.ended()) {
-                return "expire";
-            }
-            return now.rotatedMs() == was.rotatedMs() ? "end overlap" : "rotate";
         }
 
         List<JsonObject> all() {
@@ -292,6 +298,8 @@ public final class AuditWriteRule implements WriteRule {
                     ? record.kind()
                     : AuditRetentionClass.of(
                             record, principal -> access.of(after).isAdministrator(principal));
+            TokenNames.addTo(submittedRecord, access.of(before));
+            TokenNames.addTo(submittedRecord, access.of(after));
             records.add(submittedRecord.put(AuditRecord.KIND, kind.externalName()));
         }
 
@@ -302,12 +310,20 @@ public final class AuditWriteRule implements WriteRule {
                 // Any deletion may evict the descriptions of keys without a value.
                 ZNode key = after.node(CONFIG + Resource.path(path).name());
                 return action.equals("delete") && (key == null || key.data() == null);
+            } else if (changedParents.contains(path) && !action.equals("change ACL") && isImplicitParent(path)) {
+                return true;
             }
             return switch (action) {
                 case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // Only marks the session as used.
                 case "delete" -> isConsequence(path);
                 default -> false;
             };
+        }
+
+        /** Returns whether the znode is only there for its children. A namespace has a record of its own. */
+        private boolean isImplicitParent(String path) {
+            return (path.startsWith(SETTINGS) || (path.startsWith(CONFIG) && path.indexOf('/', CONFIG.length()) > 0))
+                    && actions.isWithoutData(path);
         }
 
         /**
@@ -320,15 +336,14 @@ public final class AuditWriteRule implements WriteRule {
                     && !by.entryPoint().equals("server");
         }
 
-        private @Nullable Token token(DataTree tree, String path) {
-            return path.startsWith(AccessStore.TOKENS + "/")
-                    ? AccessStore.read(tree).token(ZPath.name(path))
-                    : null;
-        }
-
         private String detail(String path) {
             ZNode node = after.node(path);
-            if (node != null && ZPath.parent(path).equals(NamespaceSettings.ROOT) && node.data() != null) {
+            String signedOut = AccessStore.userOfSession(before, path);
+            if (signedOut != null && !signedOut.equals(by.principal())) {
+                return "user " + signedOut;
+            } else if (path.startsWith(SETTINGS) && !ZPath.parent(path).equals(NamespaceSettings.ROOT)) {
+                return "formats and schemas";
+            } else if (node != null && ZPath.parent(path).equals(NamespaceSettings.ROOT) && node.data() != null) {
                 String namespace = ZPath.name(path);
                 ZNode was = before.node(path);
                 return RecordDiff.of(
@@ -338,7 +353,8 @@ public final class AuditWriteRule implements WriteRule {
                         NamespaceSettings.of(after, namespace).json());
             }
             String diff = RecordDiff.ofAccessRecord(before, after, path);
-            Token token = token(after, path);
+            Token token =
+                    path.startsWith(AccessStore.TOKENS + "/") ? access.of(after).token(ZPath.name(path)) : null;
             return token == null || token.previous().isEmpty()
                     ? diff
                     : diff + (diff.isEmpty() ? "" : ", ") + "overlap until "

@@ -53,9 +53,13 @@ record LockAudit(DataTree before, AccessPolicy policy, List<Change> changes, Wri
             ForcedRelease forced = forcedRelease(change);
             if (forced != null) {
                 String path = forced.order().path();
-                String what = (forced.held() ? "force release of " : "waiter removed from ")
-                        + describe(path, forced.session());
-                records.add(lockRecord(by, "make", path, what, forced.order().reason()));
+                String action = forced.held() ? "force release" : "remove waiter";
+                records.add(lockRecord(
+                        by,
+                        action,
+                        path,
+                        describe(path, forced.session()),
+                        forced.order().reason()));
             } else if (change instanceof Change.SessionClosed closed) {
                 closedSession = closed.id();
             } else if (change instanceof Change.Deleted deleted && isEntry(deleted)) {
@@ -71,7 +75,7 @@ record LockAudit(DataTree before, AccessPolicy policy, List<Change> changes, Wri
         }
         String reason = context.note() == null ? "" : context.note().comment();
         if (closedSession != 0 && closedSession != context.sessionId()) {
-            records.add(AuditRecord.buildFields(by, "expire", session(closedSession), "done", reason));
+            records.add(AuditRecord.buildFields(by, "close", session(closedSession), "done", reason));
         }
         entries.removeIf(entry -> !isForeignEntry(entry, context.sessionId()));
         if (!entries.isEmpty()) {

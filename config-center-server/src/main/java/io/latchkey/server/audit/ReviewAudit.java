@@ -58,21 +58,21 @@ final class ReviewAudit {
             cleared.computeIfAbsent(current.request(), request -> new TreeSet<>())
                     .addAll(reviewed.review().approvers());
         } else if (reviewed != null) {
-            addReview(reviewed, action, Resource.path(path));
+            addReview(reviewed, Resource.path(path));
         }
     }
 
-    private void addReview(Draft draft, String action, Resource key) {
+    private void addReview(Draft draft, Resource key) {
         DraftReview.Declined declined = draft.review().declined();
         boolean partial = draft.review().partial().contains(by.principal());
         String request = "review request " + draft.request();
         reviews.add(
                 declined == null || partial
                         ? AuditRecord.buildFields(
-                                by, action, "approval " + key, "done", (partial ? "part of " : "") + request)
+                                by, "approve", "approval " + key, "done", (partial ? "part of " : "") + request)
                         : AuditRecord.buildFields(
                                 by,
-                                "make",
+                                "decline",
                                 "decline " + key,
                                 "done",
                                 request + (reviews.size() < REASONS_MAX ? ": " + declined.reason() : "")));
@@ -83,9 +83,10 @@ final class ReviewAudit {
         edits.forEach((edit, keys) -> {
             if (new DraftStore(before, edit.namespace()).requiresReview()) {
                 String target = "review request " + edit.request() + " of config:" + edit.namespace();
+                String action = edit.action().equals("delete") ? "discard" : "draft";
                 for (List<String> part : AuditRecord.partitionKeys(keys)) {
                     records.add(AuditRecord.withKeys(
-                            AuditRecord.buildFields(by, edit.action(), target, "done", detail(edit, part)), part));
+                            AuditRecord.buildFields(by, action, target, "done", detail(edit, part)), part));
                 }
             }
         });

@@ -96,12 +96,13 @@ record CheckedPlan(
                                 source != null && source.provenance().approval().isOverridden());
         WritePlan marked = new WritePlan(plan.requests(), plan.mark().withReview(passed, overridden));
         Request audit = overrides
-                ? AuditEventRecorder.request(
+                ? AuditEventRecorder.override(
                         before.tree(),
                         by.actor(),
                         reviewRequired ? "override review" : "override rollout",
-                        Resource.namespace(namespace).toString(),
-                        "done: " + by.comment())
+                        namespace,
+                        effects.keys().stream().distinct().toList(),
+                        by.comment())
                 : null;
         return new CheckedPlan(
                 change,

@@ -38,8 +38,14 @@ public final class GrayRecords implements PendingStore {
                 release.keys(),
                 values,
                 release.provenance(),
+                was == null ? "start" : now == null ? "abort" : "change",
                 "",
                 false);
+    }
+
+    @Override
+    public boolean isPromoted(ZNode deleted) {
+        return GrayReleaseStore.isPromoted(deleted);
     }
 
     private static Step step(GrayRelease before, GrayRelease after) {

@@ -161,6 +161,22 @@ public record RolloutEvent(
         return reportedBy.isEmpty() ? describe() : describe() + " (identity " + reportedBy + ")";
     }
 
+    /** Returns the action in the audit log. The results are stored. */
+    String auditAction() {
+        return switch (type) {
+            case SCHEDULED -> "schedule";
+            case STARTED -> "start";
+            case STEP, HOLDING, HOLD_RESTARTED -> "change";
+            case PAUSED -> "pause";
+            case RESUMED, REPEATED -> "resume";
+            case COMPLETED -> isRequested() ? "promote" : "complete";
+            case ROLLED_BACK -> "roll back";
+            case ABORTED -> "abort";
+            case SUPERSEDED -> "supersede";
+            case CANCELLED -> "cancel";
+        };
+    }
+
     String verb() {
         return EnumNames.of(type).replace('-', ' ');
     }

@@ -53,6 +53,7 @@ public final class RolloutRecords implements PendingStore {
                 incidental ? List.of() : now.spec().keyNames(),
                 values,
                 discards ? by.with(RetainedValues.approval(now)) : by,
+                now.latest().auditAction(),
                 step == Step.UNCHANGED || discards ? "" : now.latest().describeWithReporter(),
                 isInSteps(was, now));
     }

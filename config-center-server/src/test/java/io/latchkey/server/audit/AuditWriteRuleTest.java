@@ -6,12 +6,14 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.security.account.AccessChange;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Role;
+import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -26,6 +28,7 @@ import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Context;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +81,21 @@ class AuditWriteRuleTest {
                     "/latchkey/forced-releases/", record, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         }
         assertThat(AuditTrail.newest(leader.tree(), record -> true, 2))
-                .extracting(record -> record.json().getString("detail"))
-                .containsExactly("waiter removed from /a (session 0x1)", "force release of /a (session 0x1)");
+                .extracting(record -> record.action() + " " + record.json().getString("detail"))
+                .containsExactly("remove waiter /a (session 0x1)", "force release /a (session 0x1)");
+    }
+
+    @Test
+    void a_record_without_names_gets_them_from_the_token_and_then_from_its_revocation() {
+        createUser(leader, "ann", Role.ADMIN);
+        Token token = new Token("7", "ci", "", "hash", List.of(Role.ADMIN), "ann", "", 1, 0, false);
+        AuditRecord earlier = new AuditRecord(0, 0, 0, JsonObject.of("who", "token 7", "target", "members"));
+        for (AccessChange.Plan step :
+                List.<AccessChange.Plan>of(change -> change.put(token), change -> change.removeToken("7"))) {
+            leader.submit(new Request.Multi(AccessChange.plan(leader.tree(), step)));
+            TokenNames names = new TokenNames(leader.tree(), AccessStore.read(leader.tree()));
+            assertThat(names.complete(earlier).json().getString("whoName")).isEqualTo("ci");
+        }
     }
 
     @Test

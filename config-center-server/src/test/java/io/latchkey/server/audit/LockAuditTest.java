@@ -46,10 +46,10 @@ class LockAuditTest extends AuthenticatedServerTestBase {
 
         assertThat(details("lock", admin))
                 .filteredOn(detail -> detail.contains("/forced"))
-                .containsExactly("force release of " + described(hold) + ": it hangs");
+                .containsExactly(described(hold) + ": it hangs");
         String auditor = createUserWithRules("auditor", "administer server", "read server");
         assertThat(get(API + "access/audit?target=lock", auditor).body())
-                .contains("make")
+                .contains("force release")
                 .doesNotContain("/forced");
     }
 

@@ -51,7 +51,8 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
                 .map(record -> String.join(
                         " ",
                         record.getString("way"),
-                        record.getString("target") + record.getValue("keys", ""),
+                        record.getString("target")
+                                + (record.getString("target").endsWith("/") ? record.getValue("keys") : ""),
                         record.getString("result")))
                 .toList();
     }

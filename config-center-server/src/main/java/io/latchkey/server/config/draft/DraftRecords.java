@@ -43,6 +43,7 @@ public final class DraftRecords implements PendingStore {
                 Provenance.of(new Note(draft.author(), draft.comment()), RequestAttribution.SERVER)
                         .with(Approval.of(
                                 draft.authors().map(Draft.Author::person), draft.review().approvers().stream(), false)),
+                now == null ? "discard" : "draft",
                 "",
                 false);
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the record's znode
  * @param keys all keys of the record, or none if its change is only a side effect of a change to another record
  * @param values the values that the record itself holds, by key; null is a deletion
+ * @param action the action in the audit log, unless the record {@linkplain PendingStore#isPromoted is promoted}
  * @param summary the transition for the audit log, or empty if the change needs no description
  * @param inSteps whether the values that this transaction delivers for its keys follow the steps of a rollout
  */
@@ -23,6 +24,7 @@ public record PendingChange(
         List<String> keys,
         Map<String, byte @Nullable []> values,
         Provenance provenance,
+        String action,
         String summary,
         boolean inSteps) {
     /** The type of record. */

@@ -5,6 +5,7 @@ import io.latchkey.server.config.write.NamespaceReset;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +28,11 @@ public interface PendingStore {
 
     /** Returns the keys for which a record holds a change that can still be published. Must not run on an event loop. */
     Stream<String> pendingKeys(DataTree tree, String namespace);
+
+    /** Returns whether a record was deleted by its promotion, which marks it just before. Neither tree shows that. */
+    default boolean isPromoted(ZNode deleted) {
+        return false;
+    }
 
     /** Returns the requests that end the records which must not outlive a reset of their namespace. */
     default List<Request> end(ConfigTree config, String namespace, NamespaceReset reset, Provenance by, long nowMs) {

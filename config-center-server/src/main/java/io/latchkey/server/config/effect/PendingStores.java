@@ -6,6 +6,7 @@ import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.NamespaceReset;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WritePlan;
+import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import java.util.Collection;
@@ -50,6 +51,16 @@ public final class PendingStores {
         return store == null
                 ? null
                 : store.compare(before, after, ZPath.name(ZPath.parent(recordPath)), ZPath.name(recordPath));
+    }
+
+    /** See {@link PendingStore#isPromoted}. */
+    public boolean isPromoted(String recordPath, List<Change> changes) {
+        PendingStore store = storeOf(recordPath);
+        return store != null
+                && changes.stream()
+                        .anyMatch(change -> change instanceof Change.Deleted deleted
+                                && deleted.path().equals(recordPath)
+                                && store.isPromoted(deleted.was()));
     }
 
     /** See {@link PendingStore#end}. */

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.DeniedWriteAuditor;
+import io.latchkey.server.audit.TokenNames;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.release.Release;
@@ -25,6 +26,7 @@ import io.latchkey.server.monitoring.ClusterEvent;
 import io.latchkey.server.monitoring.ClusterEvents;
 import io.latchkey.server.monitoring.ClusterHistory;
 import io.latchkey.server.monitoring.MetricHistory;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
@@ -209,6 +211,7 @@ public final class TimelineRoutes {
         String target = request.query("target");
         String key = request.query(ApiRequest.KEY);
         loop.readInBackground(request, WorkerPool.AUDIT, tree -> {
+            TokenNames tokens = new TokenNames(tree, AccessStore.read(tree));
             JsonArray records = ApiJson.array(
                     AuditTrail.newest(
                             tree,
@@ -216,13 +219,14 @@ public final class TimelineRoutes {
                                     && record.timeMs() <= untilMs
                                     && (principal == null
                                             || Identity.canonicalId(record.principal())
-                                                    .equals(Identity.canonicalId(principal)))
+                                                    .equals(Identity.canonicalId(principal))
+                                            || tokens.isActor(principal, record))
                                     && (action == null || record.action().equals(action))
                                     && (target == null || record.isAbout(target))
                                     && (key == null || record.concernsKey(key))
                                     && visibleRecord(request.caller(), record) != null,
                             limit),
-                    record -> visibleJson(request.caller(), record));
+                    record -> visibleJson(request.caller(), tokens.complete(record)));
             return ApiResponse.ok(new JsonObject().put("records", records));
         });
     }

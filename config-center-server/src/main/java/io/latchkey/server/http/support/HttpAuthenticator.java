@@ -160,7 +160,7 @@ public final class HttpAuthenticator {
                                 result.user() == null
                                         ? Authentication.of(Identity.NOBODY)
                                         : Authentication.password(result.user()));
-                    case WRONG -> rejection("invalid user name or password");
+                    case WRONG -> rejection("invalid user name or password, or an administrator has disabled the user");
                     case TOO_MANY ->
                         Future.failedFuture(ProblemException.tooManyAttempts(
                                 "too many failed sign-in attempts from your IP address; retry in a minute"));

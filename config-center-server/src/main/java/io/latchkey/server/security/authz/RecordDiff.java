@@ -4,6 +4,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +19,7 @@ public final class RecordDiff {
 
     /** Fields that are already in the audit record or are meaningless to users. */
     private static final Set<String> OMITTED_FIELDS =
-            Set.of("v", "hash", "madeBy", "madeMs", "source", "ended", "rotatedMs", "previous");
+            Set.of("v", "hash", "madeBy", "madeMs", "source", "ended", "signedOut", "rotatedMs", "previous");
 
     private static final int DETAIL_MAX = 1_000;
 
@@ -41,13 +42,14 @@ public final class RecordDiff {
         names.addAll(is.fieldNames());
         Set<String> parts = new LinkedHashSet<>();
         for (String name : names) {
-            String from = text(was.getValue(name));
-            String to = text(is.getValue(name));
+            String from = text(name, was.getValue(name));
+            String to = text(name, is.getValue(name));
             if (!from.equals(to) && !OMITTED_FIELDS.contains(name)) {
                 parts.add(
                         SECRETS.contains(name)
                                 ? "new password"
-                                : name + " " + (before == null ? to : shown(from) + " -> " + shown(to)));
+                                : name.replaceFirst("Ms$", "") + " "
+                                        + (before == null ? to : shown(from) + " -> " + shown(to)));
             }
         }
         String all = String.join(", ", parts);
@@ -55,9 +57,11 @@ public final class RecordDiff {
     }
 
     /** Returns an empty string for a value that is equivalent to an absent one. */
-    private static String text(@Nullable Object value) {
+    private static String text(String name, @Nullable Object value) {
         if (value instanceof JsonArray list) {
             return list.stream().map(String::valueOf).collect(Collectors.joining(" and "));
+        } else if (name.equals("expiresMs") && value instanceof Long timeMs && timeMs != 0) {
+            return Instant.ofEpochMilli(timeMs).toString();
         }
         String text = Objects.toString(value, "");
         return text.equals("false") || text.equals("0") ? "" : text;

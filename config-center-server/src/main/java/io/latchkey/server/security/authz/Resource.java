@@ -23,7 +23,7 @@ public record Resource(ResourceType kind, String name) {
      * Stands for data that does not reveal which keys or locks it concerns. No history has this name, so only rules for
      * the whole namespace or for all locks cover it.
      */
-    private static final String OF_ALL = "~#";
+    public static final String OF_ALL = "~#";
 
     /** The resource type. */
     public enum ResourceType {

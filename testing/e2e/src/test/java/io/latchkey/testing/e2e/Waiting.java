@@ -17,7 +17,7 @@ public final class Waiting {
 
     /** A condition that may throw while it does not yet hold. */
     @FunctionalInterface
-    interface Condition {
+    public interface Condition {
         boolean holds() throws Exception;
     }
 
@@ -26,7 +26,7 @@ public final class Waiting {
         return stage.toCompletableFuture().get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
 
-    static void until(String what, Condition condition) {
+    public static void until(String what, Condition condition) {
         until(what, () -> "", condition);
     }
 

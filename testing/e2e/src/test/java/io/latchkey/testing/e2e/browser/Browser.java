@@ -388,6 +388,12 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Saves downloads in this directory instead of the working directory. */
+    void downloadTo(Path directory) {
+        driver.executeCdpCommand(
+                "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));
+    }
+
     /** Runs the body of an async function, which receives {@code args}, and returns its result. */
     public Object run(String body, Object... args) {
         Object result = driver.executeAsyncScript("""

@@ -40,6 +40,7 @@ abstract class BrowserTestBase {
         cluster = Cluster.startedWithHttp(dir, servers, httpSetting);
         others = new ConcurrentEditor(cluster.api(1));
         browser = new Browser();
+        browser.downloadTo(dir);
     }
 
     @AfterAll

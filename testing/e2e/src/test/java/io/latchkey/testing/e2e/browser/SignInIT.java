@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.LockClient;
+import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.testing.e2e.StockClients;
 import io.latchkey.testing.e2e.TolerantClients;
+import io.latchkey.testing.e2e.Waiting;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,8 +17,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
@@ -550,6 +556,20 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    void a_disabled_user_learns_that_an_administrator_may_have_ended_their_access() throws Exception {
+        putUser("dan", PASSWORD, "viewer");
+        openAs("dan", PASSWORD, "config/orders/pool.max");
+        browser.see("#fixed");
+        assertThat(send("PUT", "access/users/dan", "{\"disabled\": true}", administrator()))
+                .isEqualTo(200);
+        browser.see(".door", "or an administrator has ended your access");
+        signIn("dan", PASSWORD);
+        browser.see(".door .banner.bad", "an administrator may have ended your access");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 401"));
+    }
+
+    @Test
     void signing_out_clears_the_other_tabs() {
         openAs("ann", PASSWORD, "tree?path=/config/orders/pool.max");
         browser.see("main pre");
@@ -686,6 +706,43 @@ class SignInIT extends BrowserTestBase {
                 .startsWith("\ufeffTime,User,IP address,")
                 .contains(",ann,127.0.0.1,http,")
                 .doesNotContain("orders/proxied");
+    }
+
+    @Test
+    void the_audit_log_names_the_action_its_keys_and_a_revoked_token() throws Exception {
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        ann.publish("trial", "size", "1");
+        JsonObject token = ann.send("POST", "access/tokens", "{'name': 'deployer', 'roles': ['admin']}");
+        String deployer = "Bearer " + token.getString("token");
+        String gray = "{\"percent\": 10, \"changes\": [{\"key\": \"size\", \"value\": \"2\"}]}";
+        send("POST", "namespaces/trial/gray", gray, deployer);
+        send("DELETE", "namespaces/trial/gray/1", "", deployer);
+        send("POST", "namespaces/trial/gray", gray, deployer);
+        send("POST", "namespaces/trial/gray/2/promote", "{}", deployer);
+        send("DELETE", "access/tokens/" + token.getString("id"), "", administrator());
+        String name = "deployer (token " + token.getString("id") + ")";
+
+        openAs("ann", PASSWORD, "access/audit");
+        assertThat(browser.see("main tr", "revoke").getText()).contains(name);
+        assertThat(
+                        browser.run(
+                                "return [...document.querySelectorAll('main [name=action] option')].slice(1).map(o => o.value)"))
+                .isEqualTo(AuditRecord.ACTIONS);
+        browser.awaitAbsent("main option", "did.");
+
+        browser.fill("main input[name=target]", "trial/size");
+        browser.press(Keys.ENTER);
+        browser.awaitAbsent("main td", "revoke");
+        assertThat(browser.see("main tr", "abort").getText()).contains(name, "gray release 1", "size");
+        assertThat(browser.see("main tr", "promote").getText()).contains(name, "gray release 2", "size");
+        browser.screenshot("audit-gray");
+
+        browser.click("#audit-download");
+        browser.click("#audit-csv");
+        Path csv = dir.resolve("audit-" + LocalDate.now(ZoneId.systemDefault()) + ".csv");
+        Waiting.until("the CSV file is saved", () -> Files.exists(csv));
+        assertThat(Files.readAllLines(csv))
+                .anyMatch(line -> line.contains(name + ",127.0.0.1,http,abort,") && line.endsWith(",trial/size"));
     }
 
     @Test
