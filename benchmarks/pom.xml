@@ -61,6 +61,12 @@
       <artifactId>redisson</artifactId>
       <version>4.9.0</version>
     </dependency>
+    <!-- ZooKeeper's faster TLS engine, which it declares as optional. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- For the etcd client. -->
     <dependency>
       <groupId>io.netty</groupId>
