@@ -25,7 +25,7 @@ export interface ClientOptions {
   scope?: string;
   /** Instance name, shown for locks and in the delivery status. Default: `pid@host`. */
   owner?: string;
-  /** Application name in the delivery status. Default: the instance name. */
+  /** Application name, shown for locks and in the delivery status. Default: the instance name. */
   application?: string;
   /** Labels by which gray releases can select this instance, such as `{ zone: "a" }`. */
   labels?: Readonly<Record<string, string>>;

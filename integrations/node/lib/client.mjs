@@ -54,6 +54,8 @@ class Context {
     this.sessionTimeout = Math.round(sessionTimeout);
     this.retryTimeout = milliseconds("retryTimeout", retryTimeout);
     this.owner = options.owner ?? `${process.pid}@${hostname()}`;
+    /** The name of this client as a lock holder. */
+    this.holder = options.owner ?? (options.application ? `${options.application}@${hostname()}:${process.pid}` : this.owner);
     this.application = options.application ?? this.owner;
     this.labels = { ...labels };
     this.#cipher = loadCipher(options.cipherKey, options.cipherKeyFile, ["cipherKey", "cipherKeyFile"]);

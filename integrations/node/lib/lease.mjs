@@ -227,7 +227,7 @@ export class Lease {
   /** Resolves to whether the lock was granted by `end`, or to null if the session expired first. */
   async [AWAIT_GRANT](path, options, end, signal, requested) {
     const stop = AbortSignal.any([signal, this.#ended.signal]);
-    const { cluster, owner } = this.#context;
+    const { cluster, holder: owner } = this.#context;
     const attempt = randomUUID(); // names the queue entry
     const until = Math.max(end, now()) + RESPONSE_GRACE;
     for (let rejections = 0; this.#valid(); ) {

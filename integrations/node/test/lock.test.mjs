@@ -1,12 +1,18 @@
 // Tests locks.
 import assert from "node:assert/strict";
-import { scenario } from "./support.mjs";
+import { API, scenario } from "./support.mjs";
 
 scenario("withLock returns the result, and releases the lock after a failure", async ({ name, client }) => {
   const first = await client.withLock(name, async (lease) => lease);
   assert.ok(first.signal.aborted);
   await assert.rejects(client.withLock(name, () => Promise.reject(new RangeError())), RangeError);
   assert.ok((await client.lock(name).acquire()).token > first.token);
+});
+
+scenario("a holder is named after its application", async ({ name, connect }) => {
+  const election = connect(API, { application: "billing" }).election(name);
+  await election.campaign();
+  assert.match((await election.leader()).owner, /^billing@.+:\d+$/);
 });
 
 scenario("a minimum hold outlasts the release", async ({ name, client }) => {

@@ -67,7 +67,7 @@ class Client:
     session_timeout: time without a heartbeat after which the servers release this client's locks
     retry_timeout: how long to retry before raising UnavailableError; math.inf retries indefinitely
     owner: instance name, shown for locks and in the delivery status. Default: pid@host
-    application: application name in the delivery status. Default: the instance name
+    application: application name, shown for locks and in the delivery status. Default: the instance name
     labels: labels by which gray releases can select this instance, such as {"zone": "a"}
     cipher_key_file, cipher_key: Base64 keys that decrypt {cipher} values, in a file or as text. They require the
         cryptography package. Default: $LATCHKEY_CIPHER_KEY_FILE or $LATCHKEY_CIPHER_KEY
@@ -158,6 +158,13 @@ class Client:
     @owner.setter
     def owner(self, owner: str) -> None:
         self._owner = owner
+
+    @property
+    def _holder(self) -> str:
+        """The name of this client as a lock holder."""
+        if self._application and not self._owner:
+            return f"{self._application}@{socket.gethostname()}:{os.getpid()}"
+        return self.owner
 
     def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0) -> Lock:
         """Returns the lock with this name. A / separates segments, as in orders/42.

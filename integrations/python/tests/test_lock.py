@@ -22,6 +22,11 @@ class LockTest(Base):
             client.close()
             self.assertFalse(lease.valid())
 
+    def test_a_holder_is_named_after_its_application(self):
+        election = self.connect(application="billing").election(self.name)
+        with election.campaign():
+            self.assertRegex(election.leader().owner, r"^billing@.+:\d+$")
+
     def test_a_minimum_hold_outlasts_the_release(self):
         with self.client.lock(self.name, min_hold=3600):
             pass

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param configRoot the parent znode of configuration. Default: {@code /config}.
  * @param stockProtocol whether to use only the standard ZooKeeper protocol, without Latchkey's extensions. Default:
  *     false.
- * @param owner the description of this client as a lock holder, or null for {@code pid@host}
+ * @param owner the description of this client as a lock holder, or null for the default of {@link Builder#owner}
  * @param executor runs callbacks and completes futures. If null, the client starts daemon threads named {@code
  *     latchkey-callback-N} on demand: up to four platform threads, and virtual threads for a backlog.
  * @param loop the event loop to run on, or null to create one
@@ -201,13 +201,16 @@ public record ClientOptions(
             return this;
         }
 
-        /** Sets the description of this client as a lock holder. Default: {@code pid@host}. */
+        /**
+         * Sets the name of this instance, which is shown for locks and in the delivery status. Default:
+         * {@code pid@host}; for locks, {@code application@host:pid} if the application is set.
+         */
         public Builder owner(String text) {
             this.owner = text;
             return this;
         }
 
-        /** Sets the application name shown in delivery status. Default: the owner. */
+        /** Sets the application name, which is shown for locks, sessions and in the delivery status. Default: the owner. */
         public Builder application(String name) {
             this.application = name;
             return this;

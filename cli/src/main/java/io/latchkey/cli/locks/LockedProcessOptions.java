@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -60,6 +61,12 @@ final class LockedProcessOptions {
 
     @Mixin
     private final CredentialOptions signIn = new CredentialOptions.DefaultOptions();
+
+    @Option(
+            names = "--application",
+            paramLabel = "NAME",
+            description = "Application name that is shown as the holder, with the host and process ID.")
+    private @Nullable String application;
 
     @Option(
             names = "--session",
@@ -120,6 +127,9 @@ final class LockedProcessOptions {
                 .connectTimeout(connect);
         if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
             options.requestTimeout(atMost); // Otherwise retries during an outage would outlast --timeout.
+        }
+        if (application != null) {
+            options.application(application);
         }
         signIn.addTo(options, tls, PortDiscovery.login(servers, tls, signIn));
         return options.build();

@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sessionTimeout the time without a heartbeat after which the servers release the application's locks
  * @param connectTimeout the timeout for establishing the first session
  * @param requestTimeout the maximum time that a request waits for a connection
- * @param owner the description of this instance as a lock holder, or null for {@code pid@host}
+ * @param owner the description of this instance as a lock holder, or null for {@code application@host:pid}
  * @param labels the labels of this instance, for gray releases and delivery status
  * @param elections the elections to join; see {@link Elected}
  * @param snapshotDir the directory for local snapshots of imported namespaces, or null to disable them

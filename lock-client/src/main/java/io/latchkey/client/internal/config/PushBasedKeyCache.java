@@ -119,7 +119,7 @@ final class PushBasedKeyCache {
         }
         named = restarting ? held : List.of();
         SubscribeRequest.SubscriberIdentity identity =
-                new SubscribeRequest.SubscriberIdentity(client, core.application(), core.owner(), core.labels());
+                new SubscribeRequest.SubscriberIdentity(client, core.application(), core.instance(), core.labels());
         List<String> keys = held.stream().map(this::fullName).toList();
         ZkRequest<Boolean> request =
                 SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity, heldIn != current, keys, cursor);

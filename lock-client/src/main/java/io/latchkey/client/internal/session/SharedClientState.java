@@ -42,6 +42,7 @@ public final class SharedClientState {
     private final NetworkLoop loop;
     private final ZkSession session;
     private final Callbacks callbacks;
+    private final String instance;
     private final String owner;
     private final ShutdownNotifier shutdownNotifier = new ShutdownNotifier(this);
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -52,7 +53,11 @@ public final class SharedClientState {
         this.options = options;
         this.loop = options.loop() != null ? options.loop() : NetworkLoop.own();
         this.callbacks = new Callbacks(options.executor(), loop.network());
-        this.owner = options.owner() != null ? options.owner() : pidAtHost();
+        long pid = ProcessHandle.current().pid();
+        this.instance = options.owner() != null ? options.owner() : pid + "@" + hostName();
+        this.owner = options.owner() != null || options.application() == null
+                ? instance
+                : options.application() + "@" + hostName() + ":" + pid;
         SessionConfig config = new SessionConfig(
                 options.servers(),
                 (int) options.sessionTimeout().toMillis(),
@@ -65,14 +70,12 @@ public final class SharedClientState {
         this.session = new ZkSession(config, loop, options.clock());
     }
 
-    private static String pidAtHost() {
-        String host;
+    private static String hostName() {
         try {
-            host = InetAddress.getLocalHost().getHostName();
+            return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            host = "unknown"; // Some machines cannot resolve their own name.
+            return "unknown"; // Some machines cannot resolve their own name.
         }
-        return ProcessHandle.current().pid() + "@" + host;
     }
 
     /**
@@ -203,6 +206,11 @@ public final class SharedClientState {
     /** Returns the description of this client as a lock holder. */
     public String owner() {
         return owner;
+    }
+
+    /** Returns the name of this instance in the delivery status. */
+    public String instance() {
+        return instance;
     }
 
     /** Returns the application name. */
