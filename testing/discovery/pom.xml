@@ -100,6 +100,12 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+            <configuration>
+              <systemPropertyVariables>
+                <!-- On Java 25, Dubbo's search for a JSON library fails at the first one that is absent. -->
+                <dubbo.json-framework.prefer>fastjson2</dubbo.json-framework.prefer>
+              </systemPropertyVariables>
+            </configuration>
           </execution>
         </executions>
       </plugin>
