@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies received values in four steps: decrypt, check, replace the files, run the hook. Tracks the outcome. Not
- * thread-safe.
+ * Applies received values in four steps: decrypt, check, replace the files, run the hook. If the hook fails, the previous
+ * files return. Tracks the outcome. Not thread-safe.
  */
 final class ChangeApplier {
-    private static final int REJECTIONS_MAX = 100;
+    static final int REJECTIONS_MAX = 100;
 
     private final FileDecryptor decryptor;
     private final @Nullable StagedCheck check;
@@ -38,8 +38,11 @@ final class ChangeApplier {
     /** The last values that passed the check. */
     private @Nullable SortedMap<String, FileContent> accepted;
 
+    /** The last values for which the hook succeeded, or null if there are none to return to. */
+    private @Nullable SortedMap<String, FileContent> working;
+
     private boolean unchecked;
-    /** Why the latest values were rejected before they were written, or empty. */
+    /** Why the files do not have the latest values, or empty. */
     private String rejection = "";
 
     private int rejectionExitCode;
@@ -58,12 +61,16 @@ final class ChangeApplier {
         this.hook = hook;
         this.output = output;
         this.onWritten = onWritten;
-        this.hookDue = hook.isDue();
     }
 
     /** Runs the hook after the next update even if no file changes. */
     void scheduleHook() {
         hookDue = true;
+    }
+
+    /** Keeps the next values in the files even if the hook fails. */
+    void forgetPrevious() {
+        working = null;
     }
 
     /** Applies the values. Repeating it with the same values restores files that were deleted. */
@@ -114,6 +121,7 @@ final class ChangeApplier {
         if (rejectionExitCode == 0) {
             rejection = "";
             accepted = contents;
+            hookDue |= hook.isDue(); // A rollback to the restored files changes none of them.
         } else {
             rejection = "the --check command exited with " + rejectionExitCode;
         }
@@ -152,27 +160,40 @@ final class ChangeApplier {
         return received != null;
     }
 
-    /** Returns whether the files keep earlier values, because the latest ones cannot be decrypted or fail the check. */
+    /** Returns whether the files keep earlier values, because a step has failed for the latest ones. */
     boolean isRejecting() {
         return !rejection.isEmpty();
     }
 
     /**
-     * Returns the status to report, after waiting briefly for a running hook.
+     * Returns the status to report, after waiting briefly for a running hook. Restores the previous files if it has failed.
      *
      * @param prefix turns the names of the values into full keys
      */
-    InstanceSubscription.Status status(String prefix, Duration wait) throws InterruptedException {
+    @SuppressWarnings("ReferenceEquality") // Each accepted change is a new map.
+    InstanceSubscription.Status status(MirroredFiles files, String prefix, Duration wait)
+            throws IOException, InterruptedException {
         String failure = !writeFailure.isEmpty() ? writeFailure : rejection;
-        if (failure.isEmpty()) {
+        if (writeFailure.isEmpty()) {
             OptionalInt exitCode = hook.await(wait);
             if (exitCode.isEmpty()) {
                 return InstanceSubscription.Status.PENDING;
             } else if (exitCode.getAsInt() == 0) {
-                unapplied.clear();
-                return InstanceSubscription.Status.APPLIED;
+                working = accepted;
+            } else {
+                failure = isRejecting() ? rejection : "the --exec command exited with " + exitCode.getAsInt();
+                if (working != null && working != accepted) {
+                    output.accept(failure + "; restoring the previous files");
+                    rejection = failure;
+                    accepted = working;
+                    write(files, working);
+                    return InstanceSubscription.Status.PENDING;
+                }
             }
-            failure = "the --exec command exited with " + exitCode.getAsInt();
+        }
+        if (failure.isEmpty()) {
+            unapplied.clear();
+            return InstanceSubscription.Status.APPLIED;
         }
         return new InstanceSubscription.Status(
                 false, unapplied.stream().map(prefix::concat).toList(), failure);

@@ -46,7 +46,7 @@ final class ChangeHook {
         this.output = output;
     }
 
-    /** Returns whether the command has not succeeded since the last change. Call before the first change. */
+    /** Returns whether the command has not succeeded since the last change, also of an earlier process. */
     boolean isDue() {
         return command != null && Files.exists(mark);
     }

@@ -89,6 +89,11 @@ final class InstanceSubscription {
         return !grayVersions.isEmpty();
     }
 
+    /** Returns the version of each key that a gray release sets or deletes. */
+    Map<String, Integer> grayVersions() {
+        return grayVersions;
+    }
+
     boolean isGray(String key) {
         return grayVersions.containsKey(key);
     }

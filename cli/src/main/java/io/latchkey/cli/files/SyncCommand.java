@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " while it runs trigger one more run. Only files created by this command are deleted. Files stay"
                     + " unchanged while no server is reachable. New files are readable only by their owner.",
             "The command registers as an instance, so it receives gray releases and appears in 'latchkey delivery'. If"
-                    + " --check or --exec fails, it reports the change as refused. When it stops, it replaces gray values with the published"
+                    + " --check or --exec fails, it keeps the previous files and reports the change as refused. When it stops, it replaces gray values with the published"
                     + " ones. With --once, it writes only published values and is not an instance.",
             "With an encryption key, it decrypts {cipher} values, also inside YAML, JSON and properties files, and"
                     + " makes their files readable only by the owner. If a value cannot be decrypted, or there is no key, it reports the"

@@ -104,11 +104,14 @@ final class SyncLoop {
             if (subscription.isNamespaceMissing()) {
                 throw new CliException("namespace '" + target.from().namespace() + "' not found");
             }
-            target.apply(changes, target.open(), subscription, subscription::reportStopping);
-            InstanceSubscription.Status status = changes.status(target.from().key(), HOOK_WAIT);
+            MirroredFiles mirror = target.open();
+            changes.forgetPrevious();
+            target.apply(changes, mirror, subscription, subscription::reportStopping);
+            InstanceSubscription.Status status =
+                    changes.status(mirror, target.from().key(), HOOK_WAIT);
             while (status.pending()) {
                 subscription.reportStopping();
-                status = changes.status(target.from().key(), HOOK_WAIT);
+                status = changes.status(mirror, target.from().key(), HOOK_WAIT);
             }
             problem = status.reason();
         } catch (CliException e) {
@@ -153,15 +156,12 @@ final class SyncLoop {
                 subscription.poll(
                         client,
                         Duration.ZERO,
-                        unwritten
-                                ? InstanceSubscription.Status.PENDING
-                                : applier.status(target.from().key(), Duration.ZERO));
+                        unwritten ? InstanceSubscription.Status.PENDING : status(mirror, applier, Duration.ZERO));
                 while (true) {
                     apply(client, mirror, applier);
                     reportRecovery(applier.isRejecting());
                     printOnce(subscription.values().isEmpty(), applier.isRejecting());
-                    InstanceSubscription.Status status =
-                            applier.status(target.from().key(), HOOK_WAIT);
+                    InstanceSubscription.Status status = status(mirror, applier, HOOK_WAIT);
                     subscription.poll(client, status.pending() ? Duration.ZERO : CHECK_INTERVAL, status);
                 }
             } catch (CliException e) {
@@ -186,6 +186,24 @@ final class SyncLoop {
             }
             TimeUnit.SECONDS.sleep(pauseSeconds);
         }
+    }
+
+    /** A deletion is not in effect while its files stay. */
+    private InstanceSubscription.Status status(MirroredFiles mirror, ChangeApplier applier, Duration wait)
+            throws IOException, InterruptedException {
+        String prefix = target.from().key();
+        InstanceSubscription.Status status = applier.status(mirror, prefix, wait);
+        boolean deleted = deletionReported || (applier.hasReceivedValues() && target.isDeletedKey(subscription));
+        if (!deleted || mirror.isEmpty()) {
+            return status;
+        }
+        return new InstanceSubscription.Status(
+                false,
+                mirror.keys().stream()
+                        .limit(ChangeApplier.REJECTIONS_MAX)
+                        .map(prefix::concat)
+                        .toList(),
+                "the key was deleted, but its file stays; delete the file, or restore the key");
     }
 
     /** Returns a client with the current client certificate. */
@@ -281,7 +299,7 @@ final class SyncLoop {
                     () -> subscription.report(client, InstanceSubscription.Status.PENDING));
             grayInFiles &= subscription.hasGrayChanges() || applier.isRejecting();
         } catch (IOException | CliException e) {
-            subscription.report(client, applier.status(target.from().key(), Duration.ZERO));
+            subscription.report(client, status(mirror, applier, Duration.ZERO));
             throw e;
         }
     }

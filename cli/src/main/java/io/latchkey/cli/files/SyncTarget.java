@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,9 @@ final class SyncTarget implements AutoCloseable {
 
     /** Null if a folder is mirrored, or if that is not known yet. */
     private @Nullable FileMirror single;
+
+    /** The gray releases in the values that were last written. */
+    private Map<String, Integer> gray = Map.of();
 
     /** Null until the directory has been created. */
     private @Nullable FolderLock lock;
@@ -76,7 +80,7 @@ final class SyncTarget implements AutoCloseable {
     boolean resolve(ApiClient client, InstanceSubscription subscription) throws IOException, InterruptedException {
         KeyName name = KeyName.parsePrefix(source);
         String key = lastSegment();
-        if (single != null || key.isEmpty()) {
+        if (single != null || lock != null || key.isEmpty()) {
             return true;
         }
         Set<String> suffixes =
@@ -148,6 +152,11 @@ final class SyncTarget implements AutoCloseable {
         return single != null && !subscription.values().containsKey(from.key() + single.key());
     }
 
+    /** Returns whether the source is a key without a value, whose file does not have its content from before a gray release. */
+    boolean isDeletedKey(InstanceSubscription subscription) {
+        return single != null && isAbsentKey(subscription) && single.undo.content() == null;
+    }
+
     /** Returns whether the single file may have a gray value, possibly from a process that has crashed. */
     boolean mayBeGray() {
         return single != null && single.undo.isPending();
@@ -160,7 +169,11 @@ final class SyncTarget implements AutoCloseable {
             InstanceSubscription subscription,
             StagedCheck.Progress progress)
             throws IOException, InterruptedException {
+        if (!subscription.grayVersions().entrySet().containsAll(gray.entrySet())) {
+            applier.forgetPrevious(); // The values of a gray release that has ended must not return.
+        }
         applier.apply(mirror, values(subscription), progress);
+        gray = applier.isRejecting() ? gray : subscription.grayVersions();
         boolean absent = isAbsentKey(subscription);
         if (single != null && !applier.isRejecting() && (absent || !subscription.isGray(from.key() + single.key()))) {
             single.undo.end(!absent);

@@ -206,6 +206,7 @@ class SyncCommandTest {
     void sync_receives_gray_values_and_reports_failed_commands_as_rejections() throws Exception {
         Path conf = dir.resolve("conf");
         Path file = conf.resolve("site.conf");
+        Path loaded = dir.resolve("loaded");
         ExecutorService background = Executors.newSingleThreadExecutor();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             server.runOk("put", "web/site.conf", "one");
@@ -223,7 +224,7 @@ class SyncCommandTest {
                     "--check",
                     "cd $LATCHKEY_STAGED && test -f other.conf && ! grep -q invalid site.conf",
                     "--exec",
-                    "! grep -q fatal " + file));
+                    "cp %s %s && ! grep -q fatal %1$s".formatted(file, loaded)));
             Waiting.until(
                     "sync is registered as an instance",
                     () -> server.runOk("delivery", "web").contains("1 applied"));
@@ -233,6 +234,9 @@ class SyncCommandTest {
             assertThat(file).hasContent("one");
             CliRun fatal = server.run("put", "web/site.conf", "fatal", "--wait", "300s");
             assertFails(fatal, ExitCode.FAILED, "refused: site.conf", "--exec");
+            assertThat(file).hasContent("one");
+            assertThat(loaded).as("the command has run again").hasContent("one");
+            server.runOk("rollback", "web/site.conf", "1", "--wait", "300s");
             assertThat(server.runOk("put", "web/site.conf", "two", "--wait", "300s", "--strict"))
                     .contains("1 of 1 instance");
             assertThat(file).hasContent("two");
@@ -246,6 +250,17 @@ class SyncCommandTest {
             Path init = dir.resolve("init");
             server.runOk("sync", "web", init.toString(), "--once", "--label", "zone=a");
             assertThat(init.resolve("site.conf")).hasContent("two");
+
+            server.runOk("put", "web/other.conf", "changed", "--wait", "300s");
+            Files.delete(loaded);
+            Files.createSymbolicLink(loaded, dir.resolve("missing/loaded")); // The command now always fails.
+            server.runOk("gray", "abort", "web", "1");
+            assertFails(server.run("put", "web/site.conf", "two", "--wait", "300s"), ExitCode.FAILED, "--exec");
+            assertThat(file).as("an aborted gray value does not return").hasContent("two");
+            Files.delete(loaded);
+            server.runOk("gray", "start", "web/site.conf", "canary", "--label", "zone=a");
+            server.runOk("put", "web/other.conf", "again", "--wait", "300s");
+            assertThat(file).hasContent("canary");
 
             background.shutdownNow();
             assertThat(sync.get().err()).contains("replaced the gray values with the published ones");
@@ -524,7 +539,8 @@ class SyncCommandTest {
                 server.runOk("gray", "start", "web/motd/short", "gray", "--label", "zone=a");
                 server.runOk("put", "web/motd", "newer");
                 Waiting.until("the value arrives", () -> file.toFile().length() == "newer".length());
-                server.runOk("rm", "web/motd", "--yes");
+                CliRun deleted = server.run("rm", "web/motd", "--yes", "--wait", "300s");
+                assertFails(deleted, ExitCode.FAILED, "refused: motd", "its file stays");
             } finally {
                 sync.stop();
             }
