@@ -66,7 +66,7 @@ public final class PlanExecutor {
         PreflightReport report = preflight(plans);
         report.enforce(dryRun, allowIrreversible, publisher.notes());
         for (ChangePlan plan : plans) {
-            new EmergencyWarnings(publisher.client(), plan, publisher.notes()).print();
+            new EmergencyWarnings(publisher.client(), plan, dryRun, publisher.notes()).check();
         }
         return perform(plans, report);
     }

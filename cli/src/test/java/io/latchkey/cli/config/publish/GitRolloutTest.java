@@ -317,7 +317,10 @@ class GitRolloutTest {
         assertThat(apply(ExitCode.OK, "--dry-run")).doesNotContain("undoes", "repeats");
 
         Map<String, String> warnings = new LinkedHashMap<>();
-        warnings.put("rollback urgent/max", "changing max undoes the rollback by ann in release 3: outage");
+        server.runOk("rollback", "urgent/max");
+        assertThat(apply(ExitCode.OK, "--dry-run"))
+                .as("the rollback withdrew another value")
+                .doesNotContain("undoes");
         warnings.put("put urgent/max 9 --override", "changing max undoes the override by ann in release 4: outage");
         warnings.put("rm urgent/max --override", "changing max undoes the override by ann in release 5: outage");
         warnings.put("put urgent/kill on --override", "changing kill undoes the override by ann in release 6: outage");
@@ -334,6 +337,28 @@ class GitRolloutTest {
                 .contains("changing max repeats rollout 1, which was aborted (requested by bob): slow");
         commit("urgent", "3");
         assertThat(apply(ExitCode.OK, "--dry-run")).doesNotContain("repeats");
+    }
+
+    @Test
+    void apply_does_not_publish_a_value_again_that_was_rolled_back() throws Exception {
+        for (String value : List.of("1", "2", "3")) {
+            commit("undone", value);
+            apply(ExitCode.OK);
+        }
+        server.runOk("rollback", "undone/max", "1", "--author", "ann", "-m", "outage");
+        String undoes = "undone: changing max undoes the rollback by ann in release 4: outage";
+
+        assertThat(apply(ExitCode.OK, "--dry-run")).contains("WARNING: " + undoes);
+        for (String value : List.of("2", "3")) {
+            commit("undone", value);
+            assertThat(apply(ExitCode.CONFLICT)).contains(undoes, "latchkey rollback undone --release 4");
+        }
+        assertThat(server.runOk("get", "undone/max").strip()).isEqualTo("1");
+
+        server.runOk("rollback", "undone", "--release", "4");
+        assertThat(apply(ExitCode.OK)).contains("nothing to change");
+        commit("undone", "4");
+        assertThat(apply(ExitCode.OK)).doesNotContain("undoes");
     }
 
     @Test
