@@ -46,7 +46,6 @@ public final class DefaultConfigView implements ConfigView {
     private final KeyPath prefix;
     private final Map<String, String> overrides;
     private final ConfigCipher cipher;
-    private final @Nullable SnapshotPersister snapshots;
     private final KeyCache cache;
     private final Staleness staleness;
     private final LocalKeyTable store;
@@ -55,6 +54,7 @@ public final class DefaultConfigView implements ConfigView {
     private final ViewListeners listeners;
     final DeliveryReport report;
     final ValueReader reader;
+    final @Nullable SnapshotPersister snapshots;
 
     /** The bound records, which stay live as long as the view. */
     private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();

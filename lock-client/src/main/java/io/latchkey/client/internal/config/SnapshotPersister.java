@@ -148,9 +148,10 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     /** Writes the last change without a pause. The client's close and the process's exit wait for it. */
     @Override
     public CompletableFuture<?> leave(@Nullable String failure) {
+        boolean first = !leaving;
         leaving = true;
         updateCheckpoint();
-        if (due && canRead() && (!grayCheckpoint || store.state() == ConfigView.State.LIVE)) {
+        if (first && due && canRead() && (!grayCheckpoint || store.state() == ConfigView.State.LIVE)) {
             write();
         }
         return writes.thenRun(() -> core.onLoop(() -> core.shutdownNotifier().remove(this)));
