@@ -118,7 +118,7 @@ class HelmChartTest {
                 dir.resolve("kustomization.yaml"),
                 "resources: [%1$s/three]\ncomponents: [%1$s/tls, %1$s/auth, %1$s/http]".formatted(files));
         Manifests manifests = Manifests.parse(run(0, "kubectl", "kustomize", dir.toString()));
-        Manifests chart = render("plaintextClients=true");
+        Manifests chart = render("plaintextClients=false");
 
         String pod = "/spec/template/spec/";
         for (String pointer : List.of(

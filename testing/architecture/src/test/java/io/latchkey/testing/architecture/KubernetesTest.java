@@ -112,7 +112,13 @@ class KubernetesTest {
             ServerConfig config = configOf(manifests, ordinal);
             assertThat(config.id()).isEqualTo(ordinal);
             assertThat(config.servers()).hasSize(Math.max(count, ordinal)).containsKey(ordinal);
-            assertThat(config.clients().port()).isEqualTo(manifests.port("client"));
+            Set<String> ports = Manifests.names(manifests.container().getJsonArray("ports"));
+            if (ports.contains("client-tls")) {
+                assertThat(ports).doesNotContain("client");
+                assertThat(config.clients().port()).as("the plaintext port").isNull();
+            } else {
+                assertThat(config.clients().port()).isEqualTo(manifests.port("client"));
+            }
             assertThat(config.settings().find(Settings.HTTP_HEALTH_PORT)).isEqualTo(manifests.port("health"));
             assertThat(config.dataDir())
                     .startsWithRaw(
