@@ -1,6 +1,7 @@
 package io.latchkey.server.peer;
 
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
+import io.latchkey.server.security.tls.ServerTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -12,6 +13,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import org.jspecify.annotations.Nullable;
 
 /** A framed connection. Confined to one event loop, on which its methods and callbacks run. */
 final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDecoder.Sink {
@@ -34,6 +36,14 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         this.listener = first;
         // Replace Vert.x's handler, which would copy all bytes again in both directions.
         ofVertx.pipeline().replace(ofVertx.name(), "frames", this);
+    }
+
+    /** @param tls null for plaintext */
+    static void closeWhenRevoked(NetSocket socket, @Nullable ServerTls tls) {
+        if (tls != null) {
+            tls.closeWhenRevoked(
+                    ((NetSocketInternal) socket).channelHandlerContext().channel());
+        }
     }
 
     /** Returns a one-line reason for the log, without any peer-controlled text. */

@@ -139,6 +139,7 @@ final class PeerDialer {
         if (stage == Stage.CONNECTING) {
             stage = Stage.HANDSHAKE;
             attempt = new DialAttempt(socket, address);
+            FrameSocket.closeWhenRevoked(socket, context.tls());
         } else {
             socket.close();
         }

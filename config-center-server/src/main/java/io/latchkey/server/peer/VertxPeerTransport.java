@@ -180,6 +180,7 @@ public final class VertxPeerTransport implements PeerTransport {
             socket.close();
         } else {
             acceptor.accept(socket);
+            FrameSocket.closeWhenRevoked(socket, tls);
         }
     }
 

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Peer links over mutual TLS. */
 @Tag("e2e")
@@ -90,6 +92,28 @@ class MutualTlsTest extends PeerSocketTestBase {
         one.expectNothing();
         two.expectNothing();
         three.expectNothing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2}) // The acceptor and the dialer.
+    void crl_update_closes_the_link_to_a_revoked_server(int id) throws Exception {
+        TestCertificate ours = TestCertificate.create(dir, "ours", "ip:127.0.0.1");
+        TestCertificate lost = TestCertificate.create(dir, "lost", "ip:127.0.0.1");
+        Path both = Files.writeString(
+                dir.resolve("both.crt"), Files.readString(ours.certificate()) + Files.readString(lost.certificate()));
+        Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS);
+        Path crl = TestRevocations.write(dir.resolve("lost.crl"), TestRevocations.of(lost, tomorrow));
+        PeerCredentials.Tls withCrl = new PeerCredentials.Tls(ours.certificate(), ours.key(), both, crl);
+        PeerCredentials.Tls lostTls = new PeerCredentials.Tls(lost.certificate(), lost.key(), both);
+        RecordingListener links = new RecordingListener();
+        VertxPeerTransport server = start(config(id, new PeerCredentials("blue", null, withCrl, false), 1, 2), links);
+        start(config(3 - id, new PeerCredentials("blue", null, lostTls, false), 1, 2), new RecordingListener());
+        links.expect("up " + (3 - id));
+
+        TestRevocations.write(crl, TestRevocations.of(lost, tomorrow, lost));
+        Objects.requireNonNull(server.tls()).refresh();
+
+        links.expect("down " + (3 - id));
     }
 
     /** Without reloading, three healthy servers would lose their quorum once the old certificates expire. */

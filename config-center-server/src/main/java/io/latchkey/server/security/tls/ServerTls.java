@@ -5,6 +5,7 @@ import io.latchkey.certificates.ReloadingKeyManager;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.server.common.WallClock;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
@@ -19,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -42,6 +45,9 @@ public final class ServerTls {
 
     private final @Nullable CertificateTrustStore trust;
     private final TlsEngines engines;
+
+    /** The open connections that a CRL update can end. */
+    private final Map<Channel, SSLSession> revocable = new ConcurrentHashMap<>();
 
     private volatile long renewedNanos = System.nanoTime();
     private volatile @Nullable String warned;
@@ -131,6 +137,7 @@ public final class ServerTls {
         }
         if (trust != null && reload(trust::refreshCrls)) {
             log.info("reloaded {}; certificates that it revokes are now rejected", config.revoked());
+            revocable.forEach(this::closeIfRevoked);
         }
         if (!engine.equals(engines.description())) {
             log.info("TLS with {} now uses {}", config.certificate(), engines.description());
@@ -231,6 +238,25 @@ public final class ServerTls {
             return null;
         } catch (CertificateException e) {
             return e.getMessage();
+        }
+    }
+
+    /** Closes a connection, whose handshake is complete, as soon as a CRL revokes the certificate of its other end. */
+    public void closeWhenRevoked(Channel channel) {
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        if (config.revoked() != null && handler != null) {
+            SSLSession session = handler.engine().getSession();
+            revocable.put(channel, session);
+            var unused = channel.closeFuture().addListener(_ -> revocable.remove(channel));
+            closeIfRevoked(channel, session); // The CRL may have changed since the handshake.
+        }
+    }
+
+    private void closeIfRevoked(Channel channel, SSLSession session) {
+        String reason = revocationReason(session);
+        if (reason != null) {
+            log.warn("closing the connection with {}: {}", channel.remoteAddress(), reason);
+            var unused = channel.close();
         }
     }
 

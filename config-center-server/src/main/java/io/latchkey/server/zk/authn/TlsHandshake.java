@@ -58,6 +58,7 @@ public final class TlsHandshake {
             if (agreed.isSuccess() && revoked == null) {
                 ctx.pipeline().remove(errors);
                 done.accept(certificate(tls, session));
+                tls.closeWhenRevoked(ctx.channel());
             } else {
                 String reason = first.hasRejected() ? "the client does not use TLS" : revoked;
                 failed.accept(reason == null ? agreed.cause() : new SSLHandshakeException(reason));

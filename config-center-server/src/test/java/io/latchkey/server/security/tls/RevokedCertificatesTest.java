@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.zk.authn.TlsHandshake;
 import io.latchkey.zab.testing.Allocation;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -133,6 +137,42 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
                 .as("a forged CRL is also ignored")
                 .isInstanceOf(IOException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void crl_update_closes_the_client_port_connections_of_revoked_certificates(boolean nativeTls, @TempDir Path lists)
+            throws Exception {
+        Path crl = Files.write(lists.resolve("robot.crl"), TestRevocations.of(robot, TOMORROW));
+        ServerTls tls = port(lists, nativeTls);
+        NetServer echo = vertx.createNetServer()
+                .connectHandler(socket -> TlsHandshake.begin(
+                        ((NetSocketInternal) socket).channelHandlerContext(),
+                        tls,
+                        HandshakeQueue.of(vertx),
+                        (int) Waiting.BOUND.toMillis(),
+                        _ -> socket.handler(socket::write),
+                        _ -> {}));
+        int port = Waiting.get(echo.listen(0, "127.0.0.1").toCompletionStage()).actualPort();
+        try (Socket revoked = client(robot).getSocketFactory().createSocket("127.0.0.1", port);
+                Socket valid = client(other).getSocketFactory().createSocket("127.0.0.1", port)) {
+            assertThat(List.of(revoked, valid)).allMatch(RevokedCertificatesTest::echoes);
+
+            Files.write(crl, TestRevocations.of(robot, TOMORROW, robot));
+            tls.refresh();
+
+            assertThat(echoes(valid)).isTrue();
+            Waiting.until("the connection is closed", () -> !echoes(revoked));
+        }
+    }
+
+    private static boolean echoes(Socket socket) {
+        try {
+            socket.getOutputStream().write(1);
+            return socket.getInputStream().read() == 1;
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     @Test
