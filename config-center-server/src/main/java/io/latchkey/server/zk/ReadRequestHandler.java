@@ -160,7 +160,7 @@ final class ReadRequestHandler {
             replies.respond(at, out -> out.data(xid, at, node.data(), seen.statForWriter(r.path(), node)));
             return;
         }
-        ErrorCode problem = seen.dataReadError(r.path(), node);
+        ErrorCode problem = seen.dataReadError(loop.view().tree(), r.path(), node);
         auditRead(r.path(), node, problem);
         if (respondIfRejected(xid, r.path(), node, problem, r.watch()) || node == null) {
             return;
@@ -313,7 +313,7 @@ final class ReadRequestHandler {
         for (ClientRequest.Local op : r.ops()) {
             if (op instanceof ClientRequest.GetData get) {
                 ZNode node = tree.node(get.path());
-                auditRead(get.path(), node, seen.dataReadError(get.path(), node));
+                auditRead(get.path(), node, seen.dataReadError(tree, get.path(), node));
             }
         }
         replies.respond(tree.zxid(), out -> writeMulti(out, xid, r.ops(), tree, seen));
@@ -340,7 +340,7 @@ final class ReadRequestHandler {
                 writePart(
                         out,
                         node,
-                        seen.dataReadError(path, node),
+                        seen.dataReadError(tree, path, node),
                         there -> out.multiData(seen.data(path, there), seen.stat(path, there)));
             } else if (op instanceof ClientRequest.GetChildren get) {
                 String path = get.path();

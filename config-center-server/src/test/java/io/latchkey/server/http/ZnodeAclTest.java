@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
@@ -151,19 +153,35 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void gray_value_that_predates_the_acl_is_hidden_in_the_tree() throws Exception {
+    void copies_that_predate_the_acl_are_hidden_on_both_ports() throws Exception {
         publish("canary", "pin", "old");
+        send(HttpMethod.PUT, "namespaces/canary/drafts/pin", SECRET);
         send(
                 HttpMethod.POST,
                 "namespaces/canary/gray",
                 "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"pin\", \"value\": \"%s\"}]}"
                         .formatted(SECRET));
-        String path = "tree?path=/latchkey/gray/canary/1/0";
-        assertThat(get(path).body()).contains(SECRET);
+        List<String> copies =
+                List.of("/latchkey/gray/canary/1/0", "/latchkey/drafts/canary/pin", "/latchkey/history/canary/pin/1");
+        put(USERS + "vic", user("viewer"), admin);
+        try (ZooKeeper viewer = connect(server, "vic")) {
+            for (String path : copies) {
+                assertThat(viewer.getData(path, false, null)).asString().containsAnyOf(SECRET, "old");
+            }
 
-        owner.setACL("/config/canary/pin", Ids.CREATOR_ALL_ACL, -1);
+            owner.setACL("/config/canary/pin", Ids.CREATOR_ALL_ACL, -1);
 
-        assertProblem(get(path), 403, "not-allowed", "protected by an ACL");
+            viewer.sync("/");
+            for (String path : copies) {
+                assertProblem(get("tree?path=" + path), 403, "not-allowed", "protected by an ACL");
+                assertThatThrownBy(() -> viewer.getData(path, false, null), path)
+                        .isInstanceOf(NoAuthException.class);
+                assertThat(viewer.multi(List.of(Op.getData(path))))
+                        .as(path)
+                        .hasOnlyElementsOfType(OpResult.ErrorResult.class);
+            }
+        }
+        assertThat(owner.getData(copies.getLast(), false, null)).asString().contains("old");
     }
 
     /** The CLI relies on this to warn of a partial export, and to refuse an empty one. */

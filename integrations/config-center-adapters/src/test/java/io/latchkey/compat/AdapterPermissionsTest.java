@@ -107,19 +107,37 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void no_adapter_returns_a_key_that_an_acl_protects() {
+    void adapters_deny_a_response_that_would_lack_a_key_that_an_acl_protects() {
         List<Acl> owner = List.of(new Acl(Acl.ALL, new Id("digest", "owner:hash")));
-        call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/open", "public", "Authorization", admin);
-        call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/pin", "classified", "Authorization", admin);
+        List<String> secrets = List.of("pin", "db/pin", "pin.txt");
+        call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/web/open", "public", "Authorization", admin);
+        secrets.forEach(key ->
+                call(HttpMethod.PUT, "/api/v1/namespaces/vault/keys/" + key, "classified", "Authorization", admin));
+        call(HttpMethod.PUT, "/api/v1/namespaces/application/keys/pin.txt", "default", "Authorization", admin);
         String nacos = "/nacos/v1/cs/configs?tenant=vault&group=DEFAULT_GROUP&dataId=pin";
-        List<String> paths =
-                List.of("/spring/vault/default", "/apollo/configfiles/json/vault/default/application", nacos);
+        String apollo = "/apollo/configfiles/json/vault/default/";
+        List<String> paths = List.of(
+                "/spring/vault/default",
+                "/spring/vault/default/main/pin.txt",
+                apollo + "application",
+                apollo + "db",
+                apollo + "pin.txt",
+                nacos);
         paths.forEach(path -> assertThat(get(path, admin).body()).as(path).contains("classified"));
 
-        server.submit(new Request.SetAcl("/config/vault/pin", owner, Request.ANY_VERSION));
+        secrets.forEach(key -> server.submit(new Request.SetAcl("/config/vault/" + key, owner, Request.ANY_VERSION)));
 
-        paths.forEach(path -> assertThat(get(path, admin).body()).as(path).doesNotContain("classified"));
-        assertThat(get(paths.getFirst(), admin).body()).contains("public");
+        for (String path : paths) {
+            HttpResponse<String> response = get(path, admin);
+            assertThat(response.statusCode()).as(path).isEqualTo(403);
+            assertThat(response.body()).as(path).contains("protected by an ACL").doesNotContain("classified");
+        }
+        assertThat(get(apollo + "web", admin).body()).contains("public");
+        assertThat(get(paths.getFirst(), createUserWithRules("web", "read vault/web", "read application/"))
+                        .body())
+                .as("a role can exclude the protected keys")
+                .contains("public");
+        call(HttpMethod.DELETE, "/api/v1/namespaces/application/keys/pin.txt", "", "Authorization", admin);
         assertThat(call(HttpMethod.DELETE, nacos, "", "Authorization", admin).statusCode())
                 .isEqualTo(403);
     }

@@ -1,6 +1,5 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.protocol.ZPath;
 import io.latchkey.server.audit.ReadAuditor;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
@@ -8,14 +7,16 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyAcls;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.search.KeySearch;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.GrayRelease;
-import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.delivery.ProtectedKeys;
 import io.latchkey.server.security.authz.Action;
+import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.ReadScope;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Visibility;
@@ -55,6 +56,14 @@ public final class ConfigReader {
     /** Audits a read that was denied before it reached a value. */
     public void recordDenial(Resource target) {
         audit(target, false);
+    }
+
+    /** Audits a read that the caller's roles deny, and returns its error. */
+    public ProblemException deny(Resource target) {
+        recordDenial(target);
+        return ProblemException.lacksPermission(
+                new Permission(Action.READ, target),
+                caller.decide(Action.READ, target).reason());
     }
 
     /** Authorizes and audits a read of the key, whether or not it exists. */
@@ -135,7 +144,7 @@ public final class ConfigReader {
      */
     public byte @Nullable [] data(ReadScope scope, String path, ZNode node) {
         Resource target = Resource.path(path);
-        if (caller.isHiddenByAcl(path) || isOfProtectedKey(path, target)) {
+        if (caller.isHiddenByAcl(path) || ProtectedKeys.hidesCopyAt(path, caller.acls())) {
             audit(target, false);
             throw protectedByAcl(path);
         }
@@ -144,21 +153,6 @@ public final class ConfigReader {
             audit(target, true);
         }
         return data;
-    }
-
-    /** The versions, drafts, gray and scheduled values of a key may predate its ACL. */
-    private boolean isOfProtectedKey(String path, Resource target) {
-        if (target.isNamespaceRecord()) {
-            // These hold values, but their paths do not name the keys.
-            return (ZPath.isAtOrBelow(path, ReservedPath.GRAY_RELEASES)
-                            || ZPath.isAtOrBelow(path, ReservedPath.ROLLOUTS))
-                    && caller.acls()
-                            .restricts(target.name().substring(0, target.name().indexOf('/')));
-        }
-        ConfigKey key = target.kind() == Resource.ResourceType.CONFIG
-                ? ConfigKey.fromPath(ConfigKey.ROOT + "/" + target.name())
-                : null;
-        return key != null && !key.path().equals(path) && !caller.acls().mayRead(key);
     }
 
     /** Starts a read of many keys, which is audited as one read of the namespace. */
@@ -230,6 +224,25 @@ public final class ConfigReader {
 
         private boolean canRead(String key) {
             return all || caller.canReadKey(namespace, key);
+        }
+
+        /** Fails if only an ACL hides the key, which would otherwise appear not to exist. */
+        public void requireUnprotected(String name) {
+            ConfigKey key = new ConfigKey(namespace, name);
+            if (!canRead(name)
+                    && caller.isAllowed(Action.READ, Resource.key(namespace, name))
+                    && new ConfigTree(tree).has(key)) {
+                require(key);
+            }
+        }
+
+        /** Like {@link #requireUnprotected(String)}, for all matching keys. Must not run on an event loop. */
+        public void requireUnprotected(Predicate<String> requested) {
+            if (acls.restricts(namespace)) {
+                KeyIndex.all(new ConfigTree(tree), namespace).stream()
+                        .filter(requested)
+                        .forEach(this::requireUnprotected);
+            }
         }
 
         private void authorize(ConfigKey key) {

@@ -1,12 +1,15 @@
 package io.latchkey.server.zk.authz;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.KeyAcls;
+import io.latchkey.server.delivery.ProtectedKeys;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
 import io.latchkey.server.security.authz.ReadScope;
 import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.ZNode;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param latchkeyClient whether the client uses the Latchkey protocol extension
  */
 public record ClientReadFilter(ReadScope scope, Caller caller, boolean latchkeyClient) {
+    private static final String INTERNAL_ROOT = "/latchkey/";
+
     /**
      * Returns the error for reading the path, or null if the read is allowed or the client may know that the znode is
      * absent.
@@ -36,7 +41,12 @@ public record ClientReadFilter(ReadScope scope, Caller caller, boolean latchkeyC
      * Like {@link #readError}, for the data. A mere ancestor of readable znodes appears to have no data. If it does have
      * a value, only the Latchkey client is shown an empty one, because it would not otherwise look at the descendants.
      */
-    public @Nullable ErrorCode dataReadError(String path, @Nullable ZNode node) {
+    public @Nullable ErrorCode dataReadError(DataTree tree, String path, @Nullable ZNode node) {
+        if (node != null
+                && path.startsWith(INTERNAL_ROOT)
+                && ProtectedKeys.hidesCopyAt(path, new KeyAcls(tree, caller))) {
+            return ErrorCode.NO_AUTH;
+        }
         ErrorCode problem = readError(path, node, Acl.READ);
         boolean hidden = problem == null
                 && !latchkeyClient

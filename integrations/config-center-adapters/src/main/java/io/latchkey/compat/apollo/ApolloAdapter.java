@@ -273,6 +273,7 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     private Map<String, String> values(ClientNamespaceView namespace, String name, CandidateNamespace.Extent extent) {
+        namespace.reader().requireUnprotected(key -> ApolloNameResolver.covers(name, key));
         if (ApolloNameResolver.isFile(name)) {
             String text = namespace.text(
                     ApolloNameResolver.resolveCase(name, namespace.values().keySet()));

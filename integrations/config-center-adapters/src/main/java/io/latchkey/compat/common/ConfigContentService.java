@@ -356,6 +356,7 @@ public final class ConfigContentService {
      * Returns a namespace's properties in increasing precedence: the files by name, then the plain keys. Thread-safe.
      */
     public List<PropertyDocument> documents(ClientNamespaceView namespace) {
+        namespace.reader().requireUnprotected(_ -> true);
         List<PropertyDocument> documents = ExpansionBudget.temporary(() -> namespace.isUnfiltered()
                 ? namespaceDocuments.get(namespace.node(), unread -> read(namespace))
                 : read(namespace));

@@ -112,6 +112,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                     .toList();
             for (ClientNamespaceView namespace : namespaces) {
                 for (String file : sources.files(key)) {
+                    namespace.reader().requireUnprotected(file);
                     byte[] value = namespace.value(file);
                     if (value != null) {
                         String text = asItIs ? null : namespace.text(file);
