@@ -76,6 +76,26 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         awaitLive(view, Map.of("db/url", "prod"));
     }
 
+    /** The restart empties the delivery status, as ten minutes without a request would. */
+    @Test
+    void denied_http_instance_is_pending_for_as_long_as_it_polls() throws Exception {
+        String cursor = cursorAfter("");
+        rule("lock shop/");
+        nodes.stop(1);
+        start("data", port);
+        assertThat(poll("").statusCode()).isEqualTo(403);
+        assertThat(admin.get(SHOP + "/clients").getJsonArray("clients"))
+                .as("an instance without values cannot run on old ones")
+                .isEmpty();
+
+        assertThat(poll(cursor).statusCode()).isEqualTo(403);
+
+        publish("limit", "600");
+        JsonObject status = admin.ok("POST", SHOP + "/delivery", "{\"keys\":[\"limit\"]}");
+        assertThat(status.getJsonArray("clients").encode()).contains("script", "\"state\":\"pending\"");
+        assertThat(status.getString("verdict")).isEqualTo("pending");
+    }
+
     @Test
     void metrics_report_a_denied_subscriber_until_it_recovers_or_leaves() throws Exception {
         ConfigView view = ready();

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The long poll with which an instance receives its values over HTTP and reports their delivery status. */
 public final class SubscriptionRoutes {
@@ -69,7 +70,10 @@ public final class SubscriptionRoutes {
 
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
-                HttpMethod.POST, ConfigRoutes.NAMESPACE + "/subscriptions", RequiredPermission.someKeys(), this::poll));
+                HttpMethod.POST,
+                ConfigRoutes.NAMESPACE + "/subscriptions",
+                RequiredPermission.checkedByHandler(Action.READ),
+                this::poll));
     }
 
     private void poll(ApiRequest request) {
@@ -87,6 +91,10 @@ public final class SubscriptionRoutes {
         HeldKeys named = heldKeys(subscriber, body);
         SubscriptionView view =
                 new SubscriptionView(subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
+        ProblemException denial = denial(request, subscriber);
+        if (denial != null && cursor.zxid() < 0 && !closed) {
+            throw denial;
+        }
         loop.requireServing();
         if (!closed) {
             RequestLimiter.beginWaiting(request.context());
@@ -94,6 +102,14 @@ public final class SubscriptionRoutes {
         HttpSubscribers.Request status = subscribers.begin(subscriber, sequence.longValue(), rejections);
         if (status == null) {
             throw ProblemException.overloaded("the memory for watches and subscriptions is exhausted; retry later");
+        } else if (denial != null) {
+            // The instance still runs on its previous values, so it must stay in the delivery status until it exits.
+            if (closed) {
+                status.close();
+            } else {
+                status.finish(true);
+            }
+            throw denial;
         } else if (closed) {
             status.close();
             if (named.names().isEmpty()) {
@@ -115,6 +131,14 @@ public final class SubscriptionRoutes {
         new SubscriptionPoll(loop, dispatcher, request, view, status, cursor, pending).start(waitMs);
     }
 
+    /** Returns null if the caller may read anything under the prefix. */
+    private @Nullable ProblemException denial(ApiRequest request, ConfigSubscriber subscriber) {
+        Resource target = Resource.key(subscriber.namespace(), subscriber.prefix());
+        return request.caller().canReadAnyUnder(target)
+                ? null
+                : loop.reader(loop.latest(), request.caller()).deny(target);
+    }
+
     private static ConfigSubscriber subscriber(ApiRequest request, JsonObject body) {
         String namespace = request.namespace();
         String id = BodyFields.text(body, "id");
@@ -128,9 +152,6 @@ public final class SubscriptionRoutes {
                     "the namespace and \"prefix\" must not exceed " + PATH_BYTES_MAX + " bytes in total");
         } else if (!prefix.isEmpty()) {
             ReleaseBody.key(namespace, prefix);
-            if (!request.caller().canReadAnyUnder(Resource.key(namespace, prefix))) {
-                request.require(Action.READ, Resource.key(namespace, prefix));
-            }
         }
         String instance = BodyFields.text(body, "instance");
         ConfigSubscriber subscriber = new ConfigSubscriber(
