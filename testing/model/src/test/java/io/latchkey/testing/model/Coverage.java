@@ -50,7 +50,7 @@ final class Coverage {
             entry(
                     "CREATE2|CREATE_CONTAINER|CREATE_TTL|NOTED",
                     "is decoded to the same requests as CREATE, SET_DATA and MULTI"),
-            entry("GET_ACL|SET_ACL", "the model uses roles instead of ACLs"),
+            entry("GET_ACL|SET_ACL", "the model sets its ACLs inside the server"),
             entry(
                     "EXISTS|GET_CHILDREN2?|GET_ALL_CHILDREN_NUMBER|GET_EPHEMERALS|MULTI_READ|CHECK",
                     "passes the same read filter as GET_DATA"),

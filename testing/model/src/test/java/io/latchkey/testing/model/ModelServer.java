@@ -268,7 +268,7 @@ final class ModelServer implements AutoCloseable {
         }
     }
 
-    private boolean submit(Request request) {
+    boolean submit(Request request) {
         CompletableFuture<Committed> done = new CompletableFuture<>();
         loop.runOnContext(ignored ->
                 view.submit(Submission.ofServer(request)).onComplete(done::complete, done::completeExceptionally));

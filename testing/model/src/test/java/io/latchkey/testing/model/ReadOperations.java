@@ -100,6 +100,9 @@ final class ReadOperations {
                 .send("GET", KeyOperations.keyPath(random, attempt.namespace, "keys", key))) {
             Invariant.OUTCOMES.checkEquals(value, attempt.response().json().getString("value"), "the value");
         }
+        if (value != null && random.nextInt(3) == 0 && !run.isTight(attempt.namespace)) {
+            AclOperations.readProtected(run, attempt.actor, attempt.namespace, key);
+        }
     }
 
     private static void getSeveral(Run run, Random random) {
