@@ -13,9 +13,21 @@ test('highlights whole numbers and words in the first differing line', () => {
 });
 
 test('shows differences in whitespace and line endings', () => {
-  assert.deepEqual(shown('true', 'true '), ['|true|', '|true␣|']);
+  assert.deepEqual(shown('true', 'true '), ['true||', 'true|␣|']);
   assert.deepEqual(shown('a\n', 'a'), ['a|⏎|', 'a||']);
-  assert.deepEqual(shown('a\r\nb', 'a\nb'), ['|a␍|', '|a|']);
+  assert.deepEqual(shown('a\r\nb', 'a\nb'), ['a|␍|', 'a||']);
+});
+
+test('shows a line break that follows a changed value', () => {
+  assert.deepEqual(shown('20', '30\n'), ['|20|', '|30⏎|']);
+});
+
+test('shows inserted and deleted lines next to an unchanged one', () => {
+  assert.deepEqual(shown('a=1\nb=2\n', 'a=1\nx=9\nb=2\n'), ['||b=2', '|x=9⏎|b=2']);
+  assert.deepEqual(shown('a=1\nb=2\nc=3', 'b=2\nc=4'), ['|a=1⏎|b=2', '||b=2']);
+  assert.deepEqual(shown('a=1\n', 'a=1\n', 'a=1\nb=2\n'), ['a=1⏎||', 'a=1⏎||', 'a=1⏎|b=2⏎|']);
+  assert.deepEqual(shown('a=1', 'a=1\nb=2'), ['a=1||', 'a=1|⏎b=2|']);
+  assert.deepEqual(shown('', 'a'), ['||', '|a|']);
 });
 
 test('trims long lines around the difference', () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { diffLines, hasConflictMarkers, merge } from '../../main/resources/admin-ui/js/logic/merge.js';
+import { diffLines } from '../../main/resources/admin-ui/js/logic/diff.js';
+import { hasConflictMarkers, merge } from '../../main/resources/admin-ui/js/logic/merge.js';
 
 /** @param {[base: string, theirs: string, mine: string]} texts */
 const merged = ([base, theirs, mine]) => {
@@ -17,29 +18,32 @@ test('merges changes from both sides', () => {
 
 test('marks conflicting lines', () => {
   const text = '<<<<<<< theirs\nb\n=======\nc\n>>>>>>> mine\n';
-  assert.equal(merged(['a', 'b', 'c']), `1:${text}`);
+  assert.equal(merged(['a\n', 'b\n', 'c\n']), `1:${text}`);
   assert.ok(hasConflictMarkers(text));
   for (const left of ['a\n=======\r\nb', '>>>>>>> main', '<<<<<<<\na']) assert.ok(hasConflictMarkers(left));
   for (const none of ['a <<<<<<< b', 'A title\n========\n', '<<<<<<<<<']) assert.ok(!hasConflictMarkers(none));
 });
 
-test('treats two insertions at the same position as a conflict', () => {
-  assert.equal(merge('a\n', 'a\nb\n', 'a\nc\n').conflicts, 1);
+test('does not join an unterminated line with the lines that the other side appends', () => {
+  assert.equal(merged(['a=1\nb=2\n', 'a=1\nb=3', 'a=1\nb=2\nc=4\n']), '0:a=1\nb=3\nc=4\n');
+  assert.equal(merged(['a\r\nb\r\n', 'a\r\nb\r\nc', 'a\r\nB']), '0:a\r\nB\r\nc');
 });
 
-test('takes a one-sided change unmodified', () => {
-  let seed = 1;
-  const random = (/** @type {number} */ n) => {
-    seed = (seed * 48271) % 2147483647;
-    return seed % n;
-  };
-  const text = () => Array.from({ length: random(12) }, () => `${random(4)}\n`).join('') + (random(2) ? 'end' : '');
-  for (let i = 0; i < 2000; i++) {
-    const [base, other] = [text(), text()];
-    assert.equal(merged([base, other, base]), `0:${other}`);
-    assert.equal(merged([base, base, other]), `0:${other}`);
-    assert.equal(merged([base, other, other]), `0:${other}`);
-  }
+test('conflict markers follow the line ends and the byte order mark, and add no final line break', () => {
+  assert.equal(merged(['10', '20', '30']), '1:<<<<<<< theirs\n20\n=======\n30\n>>>>>>> mine');
+  assert.equal(
+    merged(['\uFEFFa\r\nz', '\uFEFFb\r\nz', '\uFEFFc\r\nz']),
+    '1:\uFEFF<<<<<<< theirs\r\nb\r\n=======\r\nc\r\n>>>>>>> mine\r\nz',
+  );
+});
+
+test('merges around a block that exceeds the edit distance', () => {
+  const block = 'x\n'.repeat(200_000);
+  assert.ok(merged(['a\nb\nc\n', `a\n${block}b\nc\n`, 'a\nb\nC\n']) === `0:a\n${block}b\nC\n`);
+});
+
+test('treats two insertions at the same position as a conflict', () => {
+  assert.equal(merge('a\n', 'a\nb\n', 'a\nc\n').conflicts, 1);
 });
 
 test('applying a diff produces the target text', () => {

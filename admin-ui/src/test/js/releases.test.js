@@ -5,7 +5,7 @@ import { blame } from '../../main/resources/admin-ui/js/logic/blame.js';
 import { heldVersion, labelsOf } from '../../main/resources/admin-ui/js/logic/delivery.js';
 import { formatOf } from '../../main/resources/admin-ui/js/logic/formats.js';
 import { formatDocument } from '../../main/resources/admin-ui/js/logic/format-document.js';
-import { pathsToKeys, planOf, splitIntoReleases } from '../../main/resources/admin-ui/js/logic/plan.js';
+import { planOf, splitIntoReleases } from '../../main/resources/admin-ui/js/logic/plan.js';
 import { ownerOf } from '../../main/resources/admin-ui/js/logic/znode.js';
 
 const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
@@ -72,12 +72,6 @@ test('formatting YAML and XML preserves comments, numbers, text and line endings
 test('rejects unterminated XML in linear time', () => {
   // a quadratic parser would take hours
   for (const begun of ['<!--a', '<![CDATA[', '<?a ', '<!a [', '<a b="', '<a ']) assert.equal(formatDocument('xml', begun.repeat(300_000)), null);
-});
-
-test('maps files to keys and skips system files', () => {
-  assert.deepEqual(pathsToKeys(['conf/app.yaml', 'conf/db/url', 'conf/.DS_Store', 'conf/db/'], true).map(([, key]) => key), ['app.yaml', 'db/url']);
-  assert.deepEqual(pathsToKeys(['__MACOSX/x', 'db/url'], false), [['db/url', 'db/url']]);
-  assert.deepEqual(pathsToKeys([], true), []);
 });
 
 test('a plan lists changed keys first', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { link, parseRoute } from '../../main/resources/admin-ui/js/logic/routes.js';
-import { fromBytes, lineEnd, toBytes } from '../../main/resources/admin-ui/js/logic/content.js';
+import { fromBytes, hexDump, toBytes } from '../../main/resources/admin-ui/js/logic/content.js';
 import * as drafts from '../../main/resources/admin-ui/js/logic/draft.js';
 
 test('parses routes and detects truncated URLs', () => {
@@ -23,8 +23,17 @@ test('treats UTF-8 with NUL as binary', () => {
   assert.deepEqual([isText(), isText(97, 9, 13, 10), isText(97, 0), isText(0xd6, 0xd0)], [true, true, false, false]);
 });
 
-test('detects line endings', () => {
-  assert.deepEqual(['', 'a', 'a\nb', 'a\r\nb\r\n', 'a\r\nb\nc', '\na\r\n'].map(lineEnd), ['\n', '\n', '\n', '\r\n', '\n', '\n']);
+test('previews binary values', () => {
+  const dump = hexDump(new TextEncoder().encode('0123456789abcde\0ä'));
+  assert.deepEqual(dump.replace(/ {3,}/, ' | ').split('\n'), [
+    '0000  30 31 32 33 34 35 36 37 38 39 61 62 63 64 65 00  0123456789abcde.',
+    '0010  c3 a4 | ..',
+  ]);
+});
+
+test('a text field edits only a single line without hidden characters', () => {
+  const plain = ['', 'a b', 'a\r', 'a\nb', '\uFEFFa'].map(value => drafts.isPlainLine({ value, encoding: 'utf-8' }));
+  assert.deepEqual(plain, [true, true, false, false, false]);
 });
 
 test('a draft keeps its base version until a conflict is resolved', () => {
@@ -37,5 +46,6 @@ test('a draft keeps its base version until a conflict is resolved', () => {
   const { draft: both, conflicts } = drafts.mergeBoth(draft, two, { theirs: 'theirs', mine: 'mine' });
   assert.deepEqual([both.base.version, both.value, conflicts], [2, 'A\nB\n', 0]);
   assert.ok(drafts.canMerge(draft, two) && !drafts.canMerge(draft, drafts.ABSENT));
+  assert.ok(!drafts.canMerge({ ...draft, value: '30' }, { ...two, value: '20' }));
   assert.ok(!drafts.canMerge(draft, { ...two, encoding: 'base64' }));
 });

@@ -4,7 +4,7 @@ import * as api from './api.js';
 import { t } from './i18n.js';
 import { discarded, signInNeeded } from './identity.js';
 import { clusterHealth } from './logic/health.js';
-import { parseRoute, withoutQuery, withQuery } from './logic/routes.js';
+import { parseRoute, subjectOf, withQuery } from './logic/routes.js';
 
 export { link } from './logic/routes.js';
 
@@ -23,7 +23,7 @@ let settled = location.hash;
 
 function onHash() {
   if (location.hash === settled) return;
-  const stays = withoutQuery(location.hash) === withoutQuery(settled);
+  const stays = subjectOf(location.hash) === subjectOf(settled);
   if (!stays && unsavedWork.guard && !unsavedWork.guard()) {
     history.replaceState(null, '', settled || '#/');
     route.value = { ...route.value }; // re-render, so that controls such as the namespace selector revert to the current route

@@ -5,19 +5,13 @@ import { formatNumber, t } from '../i18n.js';
 import { toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { maskSecrets } from '../logic/secrets.js';
-import { Download } from './file-buttons.js';
+import { BinaryValue } from './binary-value.js';
 import { Icon } from './icon.js';
 import { DifferenceCount, useReveal } from './value.js';
 
-export const versionLabel = version => (version?.version ? t('key.version', { n: version.version }) : t('publish.new'));
+export const versionLabel = version => version?.label ?? (version?.version ? t('key.version', { n: version.version }) : t('publish.new'));
 
 export const sizeOf = content => formatNumber(toBytes(content).length);
-
-export function BinaryValue({ name, content }) {
-  return html`<p class="bytes">${isText(content) ? t('value.text') : t('value.bytes')}
-    <span class="quiet">${t('key.size', { n: sizeOf(content) })}</span>
-    <${Download} name=${name} content=${content} /></p>`;
-}
 
 /** @param before,after the values to compare @param labels column headings */
 export function ValueDiff({ name, before, after, labels }) {

@@ -8,6 +8,7 @@ import { t } from '../i18n.js';
 import { blame } from '../logic/blame.js';
 import { isText } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { LINE_END } from '../logic/lines.js';
 import { maskSecrets } from '../logic/secrets.js';
 
 /** Maximum number of versions to load. Older lines are attributed to the oldest loaded version. */
@@ -37,7 +38,7 @@ export function Blame({ ns, name, revisions }) {
   const by = new Map(revisions.map(revision => [revision.version, revision]));
   const text = attributed.map(({ line }) => line).join('');
   const [masked] = maskSecrets(name, [text]);
-  const lines = (revealed ? text : masked).split(/\r?\n/);
+  const lines = (revealed ? text : masked).split(LINE_END);
   return html`${masked !== text && html`<p>${reveal}</p>`}<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version }, i) => {
     const first = i === 0 || attributed[i - 1].version !== version;
     const revision = by.get(version);

@@ -16,10 +16,12 @@ const FORMATS = ['zip', 'properties', 'yaml', 'json', 'env'];
 
 /** @param {string} ns */
 async function asArchive(ns) {
-  const [entries, { zipSync }] = await Promise.all([api.values(ns), import('../../vendor/zip.js')]);
-  /** @type {Parameters<typeof zipSync>[0]} */
-  const files = Object.fromEntries(entries.map(entry => [entry.key, [toBytes(entry), { mtime: entry.timeMs }]]));
-  return { content: zipSync(files), warnings: [] };
+  const [entries, { ArchiveError, zipKeys }] = await Promise.all([api.values(ns), import('../logic/archive.js')]);
+  try {
+    return { content: zipKeys(entries), warnings: [] };
+  } catch (e) {
+    throw e instanceof ArchiveError ? new Error(t(e.message, e.details)) : e;
+  }
 }
 
 /** @param {string} ns @param {Schema<'FileFormat'>} format */

@@ -1,12 +1,12 @@
 // Edits a file among the edits of the key table. Each keystroke is recorded, so closing the dialog loses nothing.
 import { html, useEffect, useMemo, useRef } from '../../vendor/ui.js';
 import { Dialog } from '../components/dialog.js';
+import { ValueEditor } from '../editor/value-editor.js';
 import { t } from '../i18n.js';
 import { formatOf, schemaOf } from '../logic/formats.js';
 import { withValue } from '../logic/plan.js';
 import { openFile, rowEdits, stage } from './row-edits.js';
-import { useFindings } from './validation.js';
-import { ValueEditor } from './value-editor.js';
+import { EditorFindings, useFindings } from './validation.js';
 
 /** @import { CodeEditor } from '../editor/code-editor.js' */
 /** @import { Content } from '../logic/content.js' */
@@ -44,8 +44,8 @@ export function FileEditDialog({ ns, initial, formats }) {
   return html`<${Dialog} title=${t('edits.edit', { key })} onClose=${close}>
     <div class="file-edit" onKeyDown=${onKeyDown}>
     <${ValueEditor} name=${key} draft=${step?.after ?? initial.before} editor=${editor} fixed=${false} mayWrite
-      format=${formatOf(key, formats)} schema=${schemaOf(key, formats)} findings=${findings}
-      onText=${onText} onContent=${onContent} />
+      format=${formatOf(key, formats)} schema=${schemaOf(key, formats)} onText=${onText} onContent=${onContent}>
+      <${EditorFindings} findings=${findings} editor=${editor} /></${ValueEditor}>
     <div class="actions"><span class="quiet">${t('edits.kept')}</span>
       <button type="button" id="file-done" class="primary" onClick=${close}>${t('edits.done')}</button></div>
   </div></${Dialog}>`;

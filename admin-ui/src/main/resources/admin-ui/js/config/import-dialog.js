@@ -3,43 +3,29 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
 import { formatNumber, t } from '../i18n.js';
-import { fromBytes } from '../logic/content.js';
-import { detectExporter, pathsToKeys, planOf } from '../logic/plan.js';
+import { planOf } from '../logic/plan.js';
 import { profileFiles } from '../logic/profile-files.js';
 import { confirmChange } from './change.js';
 import { SplitDialog } from './split-dialog.js';
 
-/** Maximum total size of an import. */
-const BYTES_MAX = 16_000_000;
 const FILES_SHOWN = 10;
 
-/** Checks the uncompressed size before extracting, to reject oversized archives. */
-async function unzip(bytes) {
-  const { unzipSync } = await import('../../vendor/zip.js');
-  let total = 0;
-  return unzipSync(bytes, { filter: file => {
-    total += file.originalSize;
-    if (total > BYTES_MAX) throw new Error(t('import.large', { n: formatNumber(BYTES_MAX) }));
-    return true;
-  } });
-}
-
-/** Reads files, a folder or an archive into a map from path to bytes. */
-async function filesOf(list) {
-  const chosen = [...list];
-  if (chosen.reduce((sum, file) => sum + file.size, 0) > BYTES_MAX) throw new Error(t('import.large', { n: formatNumber(BYTES_MAX) }));
-  if (chosen.length === 1 && chosen[0].name.toLowerCase().endsWith('.zip')) return unzip(new Uint8Array(await chosen[0].arrayBuffer()));
-  const read = chosen.map(async file => [file.webkitRelativePath || file.name, new Uint8Array(await file.arrayBuffer())]);
-  return Object.fromEntries(await Promise.all(read));
+/** Reads files, a folder or an archive into a map from key to content. @param {string} ns @param {File[]} chosen */
+async function keysOf(ns, chosen) {
+  const { ArchiveError, BYTES_MAX, keysOfFiles, keysOfZip } = await import('../logic/archive.js');
+  try {
+    if (chosen.reduce((sum, file) => sum + file.size, 0) > BYTES_MAX) throw new ArchiveError('import.large');
+    const files = await Promise.all(chosen.map(async file => /** @type {[string, Uint8Array]} */ ([file.webkitRelativePath || file.name, new Uint8Array(await file.arrayBuffer())])));
+    const inFolder = Boolean(chosen[0]?.webkitRelativePath);
+    return !inFolder && files.length === 1 && /\.zip$/i.test(files[0][0]) ? keysOfZip(files[0][1]) : keysOfFiles(files, inFolder);
+  } catch (e) {
+    throw e instanceof ArchiveError ? new Error(t(e.message, { ...e.details, n: formatNumber(BYTES_MAX), command: `latchkey import ${ns} FILE` })) : e;
+  }
 }
 
 async function planImport(ns, list) {
-  const files = await filesOf(list);
-  const exporter = detectExporter(Object.keys(files));
-  if (exporter) throw new Error(t('import.others', { center: exporter, command: `latchkey import ${ns} FILE` }));
-  const inFolder = Boolean(list[0]?.webkitRelativePath);
+  const wanted = await keysOf(ns, [...list]);
   const present = await api.values(ns).catch(api.orIfAbsent([]));
-  const wanted = new Map(pathsToKeys(Object.keys(files), inFolder).map(([path, key]) => [key, fromBytes(files[path])]));
   return planOf(new Map(present.map(entry => /** @type {[string, any]} */ ([entry.key, entry]))), wanted);
 }
 

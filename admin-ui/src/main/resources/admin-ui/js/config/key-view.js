@@ -8,13 +8,14 @@ import { Popup } from '../components/popup.js';
 import { Skeleton } from '../components/skeleton.js';
 import { currentTab, Tabs } from '../components/tabs.js';
 import { sizeOf } from '../components/value-diff.js';
+import { ValueEditor } from '../editor/value-editor.js';
+import { useDraft } from '../hooks/draft.js';
 import { useNewest } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
-import { useLeaveGuard, useSaveShortcut } from '../hooks/unsaved-edits.js';
+import { useSaveShortcut } from '../hooks/unsaved-edits.js';
 import { t } from '../i18n.js';
 import { keyTarget } from '../logic/access.js';
 import { audienceOf, choiceOf, isBlank, NOTHING_CHOSEN } from '../logic/audience.js';
-import { lineEnd } from '../logic/content.js';
 import { ABSENT, draftOf, isEdited, isText, withContent } from '../logic/draft.js';
 import { formatOf, schemaOf } from '../logic/formats.js';
 import { stepOf } from '../logic/plan.js';
@@ -29,14 +30,11 @@ import { KeyHistory } from './key-history.js';
 import { KeySummary } from './key-summary.js';
 import { flagsOf, NamespaceLink } from './namespaces.js';
 import { OtherEditors } from './other-editors.js';
-import { useFindings } from './validation.js';
-import { ValueEditor } from './value-editor.js';
-
-/** @typedef {import('../logic/draft.js').Draft} Draft */
+import { EditorFindings, useFindings } from './validation.js';
 
 const KeyDelivery = lazy(() => import('./key-delivery.js').then(m => m.KeyDelivery));
 const GrayReleasePanel = lazy(() => import('./gray-release.js').then(m => m.GrayReleasePanel));
-const ConflictDialog = lazy(() => import('./conflict.js').then(m => m.ConflictDialog), NoPlaceholder);
+const ConflictDialog = lazy(() => import('../editor/conflict.js').then(m => m.ConflictDialog), NoPlaceholder);
 
 const TABS = ['value', 'history', 'delivery'];
 
@@ -49,35 +47,12 @@ function Meta({ draft, format, children }) {
     ${base.comment && html`<span>“${base.comment}”</span>`}
     ${children}
     <span class="spacer"></span>
-    ${isText(draft) && lineEnd(draft.value) === '\r\n' && html`<span class="badge flat">CRLF</span>`}
     <span>${t(`format.${format}`)}</span><span>${t('key.size', { n: sizeOf(draft) })}</span>
   </p>`;
 }
 
 const flash = element => matchMedia('(prefers-reduced-motion: reduce)').matches
   || element?.animate([{ opacity: 0.3 }, { opacity: 1 }], 900);
-
-/** Holds the editor's content. New versions replace it automatically unless it has edits. */
-function useDraft(newest, editor) {
-  const [draft, setDraft] = useState(/** @type {Draft|null} */ (null));
-  /** The last version that this user published, which needs no notification. */
-  const own = useRef(/** @type {number|null} */ (null));
-  const put = next => {
-    setDraft(next);
-    if (editor.current) editor.current.value = next.value;
-  };
-  const edited = draft !== null && isEdited(draft);
-  // A layout effect, so that no keystroke can arrive between the check and the replacement.
-  useLayoutEffect(() => {
-    if (!newest || edited || newest.version === draft?.base.version) return;
-    setDraft(draftOf(newest));
-    editor.current?.receive(newest.value);
-    if (!draft || newest.version === own.current) return;
-    flash(editor.current);
-    toast(newest.version ? t('key.arrived', { n: newest.version }) : t('key.vanished'));
-  }, [newest, edited, draft?.base.version]);
-  return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
-}
 
 /** Receives the keystrokes until the value has loaded. */
 function TypeAhead({ name, typed }) {
@@ -100,12 +75,16 @@ export function KeyView({ ns, name, names, nsState }) {
   useEffect(() => { if (renamed && !pendingChange.value) location.hash = link('config', ns, renamed); }, [renamed, pendingChange.value]);
   /** A concurrent version that the user has not resolved yet. */
   const [theirs, setTheirs] = useState(/** @type {any} */ (null));
-  const editor = useRef(/** @type {any} */ (null));
-  const { draft, put, type, own } = useDraft(newest, editor);
-  const dirty = draft !== null && isEdited(draft);
+  /** The last version that this user published, which needs no notification. */
+  const own = useRef(/** @type {number|null} */ (null));
+  const { draft, dirty, editor, put, type } = useDraft(name, newest, ({ version }) => {
+    if (version === own.current) return;
+    flash(editor.current);
+    toast(version ? t('key.arrived', { n: version }) : t('key.vanished'));
+  });
   /** Survives closing the confirmation, for example to resolve conflicts. */
   const form = useRef(/** @type {import('./change.js').Form} */ ({}));
-  const { findings } = useFindings(ns, useMemo(() => (dirty && isText(draft) ? [stepOf(name, null, draft)] : []), [dirty, draft?.value]));
+  const { findings } = useFindings(ns, useMemo(() => (draft && dirty && isText(draft) ? [stepOf(name, null, draft)] : []), [dirty, draft?.value]));
   /** Shows what the server has after a change: the new version, or the base if a draft, gray release or rollout holds the value. */
   const settle = (base, content) => result => {
     // The user can continue typing while the dialog loads, and after closing it during the request.
@@ -123,7 +102,6 @@ export function KeyView({ ns, name, names, nsState }) {
   });
   const publish = more => (newest?.version === draft?.base.version ? review(draft, more) : setTheirs(newest));
   const publishAsBefore = () => publish(form.current.choice && isBlank(audienceOf(form.current.choice)) ? { choice: null } : {});
-  useLeaveGuard(name, dirty ? draft : null);
   useSaveShortcut(() => dirty && write.allowed && publishAsBefore());
   useEffect(() => { if (!dirty) form.current = {}; }, [dirty]);
   /** The `edit` parameter focuses the editor. */
@@ -202,8 +180,8 @@ export function KeyView({ ns, name, names, nsState }) {
       <button onClick=${publishAsBefore}>${t('key.compare')}</button></div>`}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`) }))} shown=${shown} />
     <div class="fill" id="panel-value" role="tabpanel" aria-labelledby="tab-value" hidden=${shown !== 'value'}>
-      <${ValueEditor} name=${name} draft=${draft} editor=${editor} format=${format} schema=${schemaOf(name, nsState.formats)} fixed=${fixed} mayWrite=${write.allowed} findings=${findings}
-        onText=${type} onContent=${content => put(withContent(draft, content))} />
+      <${ValueEditor} name=${name} draft=${draft} editor=${editor} format=${format} schema=${schemaOf(name, nsState.formats)} fixed=${fixed} mayWrite=${write.allowed}
+        onText=${type} onContent=${content => put(withContent(draft, content))}><${EditorFindings} findings=${findings} editor=${editor} /></${ValueEditor}>
       ${shown === 'value' && newest.version > 0 && html`<${KeySummary} ns=${ns} name=${name} newest=${newest} />`}
     </div>
     <div class="fill" id="panel-history" role="tabpanel" aria-labelledby="tab-history" hidden=${shown !== 'history'}>
@@ -212,6 +190,8 @@ export function KeyView({ ns, name, names, nsState }) {
     <div class="fill" id="panel-delivery" role="tabpanel" aria-labelledby="tab-delivery" hidden=${shown !== 'delivery'}>
       ${shown === 'delivery' && html`<${KeyDelivery} ns=${ns} name=${name} newest=${newest} />`}
     </div>
-    ${theirs && html`<${ConflictDialog} ns=${ns} name=${name} draft=${draft} theirs=${theirs} onDecided=${decided} onClose=${() => setTheirs(null)} />`}
+    ${theirs && html`<${ConflictDialog} title=${t('publish.title', { name: `${ns}/${name}` })}
+      text=${theirs.version ? t('conflict.text', { n: theirs.version, author: theirs.author || '–' }) : t('conflict.deleted')}
+      name=${name} draft=${draft} theirs=${theirs} onDecided=${decided} onClose=${() => setTheirs(null)} />`}
     ${renaming && html`<${NewKeyDialog} names=${names} renamed=${name} onClose=${() => setRenaming(false)} onMade=${rename} />`}`;
 }

@@ -5,23 +5,25 @@ import { Pager, usePage } from '../components/list.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { useValues, ValueChange } from '../components/value.js';
 import { t } from '../i18n.js';
-import { lineEnd } from '../logic/content.js';
-import { ABSENT, isText } from '../logic/draft.js';
+import { ABSENT, isPlainLine, isText } from '../logic/draft.js';
 import { withValue } from '../logic/plan.js';
 import { keysTogether, PropertyChanges } from './property-changes.js';
 
 const PAGE = 500;
 
-/** A value that contains a secret becomes editable when it is revealed. A text area reports every line break as a line feed. */
+/** A value that contains a secret becomes editable when it is revealed. */
 function ValueField({ step, expanded, onEdit }) {
   const { key, before, after } = step;
   const { values, masked } = useValues(key, [before, after]);
   const [hidden, setHidden] = useState(masked);
-  const onInput = e => onEdit([withValue(step, { value: e.target.value.replaceAll('\n', lineEnd(after.value)), encoding: 'utf-8' })]);
+  const [plain] = useState(isPlainLine(after));
+  const edit = value => onEdit([withValue(step, { value, encoding: 'utf-8' })]);
+  const label = t('key.editor', { name: key });
   return html`<div class="change">${!expanded && html`${values[0]} → ${hidden && values[1]} `}${hidden
     ? html`<button type="button" class="plain reveal" aria-label=${`${t('change.reveal')} ${key}`} onClick=${() => setHidden(false)}>${t('change.reveal')}</button>`
-    : html`<textarea class="mono" rows=${Math.min(8, after.value.split('\n').length)} spellcheck=${false} aria-label=${t('key.editor', { name: key })}
-        value=${after.value.replaceAll('\r\n', '\n')} onInput=${onInput}></textarea>`}</div>`;
+    : plain ? html`<textarea class="mono" rows=${Math.min(8, after.value.split('\n').length)} spellcheck=${false} aria-label=${label}
+        value=${after.value} onInput=${e => edit(e.target.value)}></textarea>`
+      : html`<code-editor label=${label} value=${after.value} onedit=${e => edit(e.detail)}></code-editor>`}</div>`;
 }
 
 /**

@@ -5,7 +5,7 @@ import { Icon } from '../components/icon.js';
 import { useValues } from '../components/value.js';
 import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
-import { isText } from '../logic/draft.js';
+import { isPlainLine } from '../logic/draft.js';
 import { stepOf, withValue } from '../logic/plan.js';
 import { openFile, stage, unstage } from './row-edits.js';
 
@@ -67,7 +67,7 @@ export function EditableValue({ name, current = null, step, mayWrite }) {
     return html`<${RowInput} initial=${initial} lines=${lines} masked=${masked} onEnd=${onEnd} />`;
   }
   const edit = () => {
-    if (isText(content) && !/[\r\n]/.test(content.value)) setInitial(shown);
+    if (isPlainLine(content)) setInitial(shown);
     else openFile.value = shown;
   };
   const undo = t('edits.undo', { key: name });

@@ -29,6 +29,12 @@ export function useFindings(ns, steps) {
   return { ...(steps.length ? state : VALID), known: state.of === steps };
 }
 
+/** Marks the findings in an editor, and lists them. @param {{findings: Finding[], editor: {current: any}}} props */
+export function EditorFindings({ findings, editor }) {
+  useEffect(() => { if (editor.current) editor.current.marks = findings; }, [findings]);
+  return findings.length > 0 && html`<${FindingList} findings=${findings} onShow=${finding => editor.current.goTo(finding)} />`;
+}
+
 /** @param {{findings: Finding[], withKeys?: boolean, onShow?: (finding: Finding) => void}} props `onShow` moves the cursor to a finding */
 export const FindingList = ({ findings, withKeys, onShow }) => html`<ul class="findings">${findings.map(finding => {
   const text = finding.line ? t('finding.at', finding) : `${finding.path || '/'}: ${finding.message}`;

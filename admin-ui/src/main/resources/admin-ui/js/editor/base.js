@@ -84,9 +84,8 @@ export const specialCharacters = (m, trailingSpaces) => m.highlightSpecialChars(
   render: code => Object.assign(document.createElement('span'), { className: 'cm-specialChar', textContent: symbolOf(String.fromCodePoint(code)) }),
 });
 
-/** @param end line separator; without it, CodeMirror would normalize line endings and change the value */
-export const baseExtensions = (m, end) => [
-  m.EditorState.lineSeparator.of(end), m.EditorState.phrases.of(phrases()),
+export const baseExtensions = m => [
+  m.EditorState.phrases.of(phrases()),
   m.lineNumbers(), m.drawSelection(), m.bracketMatching(), m.EditorView.lineWrapping,
   ...look(m),
 ];

@@ -1,23 +1,45 @@
 // The <code-editor> element.
-import { lineEnd } from '../logic/content.js';
+import { commonEnds } from '../logic/diff.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { editLayout, fromEditable, toEditable } from '../logic/lines.js';
 import { baseExtensions, CodeMirrorElement, createShadowRoot, isCodeMirrorLoaded, languageExtension, loadCodeMirror, specialCharacters } from './base.js';
-
-const MARK = '\uFEFF';
 
 /** In other languages, Tab moves the focus. @param {string} language */
 export const indentsWithTab = language => ['yaml', 'yml', 'json', 'xml'].includes(language);
 
-/** A text area would normalize mixed line endings and hide deceptive characters. */
-const fitsTextArea = text => text.replace(/\r\n?|\n/g, lineEnd(text)) === text && escapeInvisible(text) === text;
-
 /** Returns the minimal replaced range, which preserves the cursor position outside it. */
 function difference(old, text) {
-  let from = 0;
-  while (from < old.length && from < text.length && old[from] === text[from]) from++;
-  let tail = 0;
-  while (tail < Math.min(old.length, text.length) - from && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
-  return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
+  const { head, tail } = commonEnds(old, text);
+  return { from: head, to: old.length - tail, insert: text.slice(head, text.length - tail) };
+}
+
+/** Tracks the line ends through edits, undo and redo. @param {import('./base.js').Bundle} m @param {import('../logic/lines.js').Layout} initial */
+function trackLayout(m, initial) {
+  // A layout fits only the text for which it was recorded.
+  /** @type {ReturnType<typeof m.StateEffect.define<typeof initial>>} */
+  const set = m.StateEffect.define({ map: (layout, changes) => (changes.empty ? layout : undefined) });
+  const field = m.StateField.define({
+    create: () => initial,
+    update: (old, { changes, effects, startState: { doc }, newDoc }) => {
+      let layout = old;
+      changes.iterChanges((from, to, newFrom, _, inserted) => {
+        layout = editLayout(layout, newDoc.lineAt(newFrom).number - 1, doc.lineAt(to).number - doc.lineAt(from).number, inserted.lines - 1);
+      });
+      return effects.findLast(effect => effect.is(set))?.value ?? layout;
+    },
+  });
+  const undo = m.invertedEffects.of(({ docChanged, effects, startState }) => (docChanged || effects.some(effect => effect.is(set)) ? [set.of(startState.field(field))] : []));
+  return { set, field, extension: [field, undo] };
+}
+
+/** CodeMirror's own command rewrites the whitespace around the cursor, so it runs only after the last character of a line with text. */
+function breakLine(view) {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  const before = state.sliceDoc(state.doc.lineAt(from).from, from);
+  if (state.readOnly || (before.trim() && to === state.doc.lineAt(to).to)) return false;
+  view.dispatch(state.replaceSelection(`\n${/^[ \t]*/.exec(before)?.[0]}`), { userEvent: 'input', scrollIntoView: true });
+  return true;
 }
 
 /**
@@ -35,13 +57,14 @@ const typingOver = m => m.EditorView.domEventHandlers({
 });
 
 /**
- * A text editor that preserves a byte order mark but does not expose it for editing. Properties: `value`, `language`, `schema` (for
+ * A text editor that preserves the byte order mark and the end of each line. Properties: `value`, `language`, `schema` (for
  * completion) and `fixed` (read-only). Attribute: `label`. Dispatches `edit` when the user changes the text.
  */
 export class CodeEditor extends CodeMirrorElement {
-  /** Excludes the byte order mark, which is stored in `#start`. */
+  /** With `#layout`, the value while there is no view. */
   #text = '';
-  #start = '';
+  #layout = toEditable('').layout;
+  #tracker = /** @type {any} */ (null);
   #language = 'plain';
   /** Compartment that allows changing the language during editing. */
   #colours = /** @type {any} */ (null);
@@ -63,13 +86,17 @@ export class CodeEditor extends CodeMirrorElement {
     this.#fixed = fixed;
     if (this.#textArea) this.#textArea.readOnly = fixed;
     if (!this.view) return;
-    this.#text = this.#written;
+    this.#remember();
     this.show();
   }
 
-  get value() { return this.#start + this.#written; }
+  /** @return {string} */
+  get value() {
+    const state = this.view?.state;
+    return state ? fromEditable(state.sliceDoc(), state.field(this.#tracker.field)) : fromEditable(this.#text, this.#layout);
+  }
 
-  get #written() { return this.view ? this.view.state.sliceDoc() : this.#text; }
+  #remember(value = this.value) { ({ text: this.#text, layout: this.#layout } = toEditable(value)); }
 
   set value(text) { this.#replace(text, true); }
 
@@ -80,30 +107,24 @@ export class CodeEditor extends CodeMirrorElement {
 
   /** Inserts what the user typed before this element existed, and places the cursor after it. @param {string} typed */
   typeAhead(typed) {
-    this.value = this.#start + typed.replaceAll('\n', lineEnd(this.#written)) + this.#written;
+    const { text, layout } = toEditable(this.value);
+    this.value = fromEditable(typed + text, editLayout(layout, 0, 0, typed.split('\n').length - 1));
     this.#cursor = typed.length;
     this.#textArea?.setSelectionRange(typed.length, typed.length);
     this.dispatchEvent(new CustomEvent('edit', { detail: this.value }));
   }
 
   #replace(value, byUser) {
-    const old = this.#written;
-    this.#start = value.startsWith(MARK) ? MARK : '';
-    const text = value.slice(this.#start.length);
-    this.#text = text;
+    const old = this.value;
+    this.#remember(value);
     if (!this.view) this.sketch();
-    if (!this.view || old === text) return;
-    if (lineEnd(text) !== this.view.state.lineBreak) this.show();
-    else {
-      // CodeMirror counts a line separator as one position
-      const changes = this.view.state.lineBreak === '\n' ? difference(old, text)
-        : { from: 0, to: this.view.state.doc.length, insert: text };
-      this.#replacing = true;
-      try {
-        this.view.dispatch({ changes, annotations: this.#undoable.of(byUser) });
-      } finally {
-        this.#replacing = false;
-      }
+    if (!this.view || old === value) return;
+    this.#replacing = true;
+    try {
+      const changes = difference(this.view.state.sliceDoc(), this.#text);
+      this.view.dispatch({ changes, effects: this.#tracker.set.of(this.#layout), annotations: this.#undoable.of(byUser) });
+    } finally {
+      this.#replacing = false;
     }
   }
 
@@ -131,7 +152,7 @@ export class CodeEditor extends CodeMirrorElement {
   }
 
   disconnectedCallback() {
-    this.#text = this.#written;
+    this.#remember();
     super.disconnectedCallback();
   }
 
@@ -139,14 +160,15 @@ export class CodeEditor extends CodeMirrorElement {
 
   /** Shows a text area until CodeMirror has loaded, so that no keystroke is lost. */
   sketch() {
-    if ((isCodeMirrorLoaded() && !this.#textArea) || !this.isConnected || !fitsTextArea(this.#text)) return super.sketch();
+    // A text area cannot track mixed line ends, and hides deceptive characters.
+    const fits = new Set(this.#layout.ends).size < 2 && escapeInvisible(this.#text) === this.#text;
+    if ((isCodeMirrorLoaded() && !this.#textArea) || !this.isConnected || !fits) return super.sketch();
     const area = this.#textArea ?? this.#createTextArea();
     const { selectionStart, selectionEnd } = area;
-    const end = lineEnd(this.#text);
     area.value = this.#text;
     area.setSelectionRange(selectionStart, selectionEnd);
     area.oninput = () => {
-      this.#text = area.value.replaceAll('\n', end);
+      this.#text = area.value;
       this.dispatchEvent(new CustomEvent('edit', { detail: this.value }));
     };
   }
@@ -210,25 +232,26 @@ export class CodeEditor extends CodeMirrorElement {
   }
 
   make(m, { root, box }) {
-    const end = lineEnd(this.#text);
+    // The text area does not update the layout when it adds or deletes lines.
+    this.#remember(fromEditable(this.#text, this.#layout));
+    this.#tracker = trackLayout(m, this.#layout);
     this.#colours = new m.Compartment();
     this.#completion = new m.Compartment();
     if (this.#schema) queueMicrotask(() => this.#complete());
     this.#undoable = m.Transaction.addToHistory;
     const changed = m.EditorView.updateListener.of(update => {
-      if (!update.docChanged || this.#replacing) return;
-      this.dispatchEvent(new CustomEvent('edit', { detail: this.#start + update.state.sliceDoc() }));
+      const [before, after] = [update.startState, update.state].map(state => state.field(this.#tracker.field));
+      if ((update.docChanged || before !== after) && !this.#replacing) this.dispatchEvent(new CustomEvent('edit', { detail: this.value }));
     });
     const { run, shift } = m.indentWithTab;
     const tab = { key: 'Tab', run: view => indentsWithTab(this.#language) && run(view), shift: view => indentsWithTab(this.#language) && shift(view) };
     if (this.#awaited) queueMicrotask(() => this.focus());
     return new m.EditorView({
-      doc: this.#text, selection: { anchor: Math.min(this.#cursor, this.#text.replaceAll(end, '\n').length) }, root, parent: box,
+      doc: this.#text, selection: { anchor: Math.min(this.#cursor, this.#text.length) }, root, parent: box,
       extensions: [
-        ...baseExtensions(m, end), specialCharacters(m, false), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
+        ...baseExtensions(m), this.#tracker.extension, specialCharacters(m, false), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
         m.foldGutter(), m.lintGutter(), m.highlightActiveLine(), m.search({ top: true }), typingOver(m),
-        m.keymap.of([...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap, tab]),
-        m.EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?|\n/g, end)),
+        m.keymap.of([{ key: 'Enter', run: breakLine, shift: breakLine }, ...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap, tab]),
         m.EditorView.contentAttributes.of({ 'aria-label': this.getAttribute('label') ?? '' }), changed,
         m.EditorState.readOnly.of(this.#fixed),
       ],

@@ -1,5 +1,5 @@
 // The <diff-view> element.
-import { lineEnd } from '../logic/content.js';
+import { lineEndsIn } from '../logic/lines.js';
 import { baseExtensions, CodeMirrorElement, languageExtension, specialCharacters } from './base.js';
 
 /** Approximate line height. */
@@ -23,11 +23,11 @@ class DiffView extends CodeMirrorElement {
   make(m, { root, box }) {
     const { before, after, language } = this.#texts;
     // if the line endings differ, split on LF only so that the CRs are visible
-    const ends = new Set([before, after].filter(text => text.includes('\n')).map(lineEnd));
+    const ends = new Set([before, after].flatMap(lineEndsIn));
     const end = ends.size === 1 ? [...ends][0] : '\n';
     const side = (doc, label) => ({
       doc,
-      extensions: [...baseExtensions(m, end), specialCharacters(m, true), languageExtension(m, language), m.EditorState.readOnly.of(true), m.EditorView.editable.of(false),
+      extensions: [m.EditorState.lineSeparator.of(end), ...baseExtensions(m), specialCharacters(m, true), languageExtension(m, language), m.EditorState.readOnly.of(true), m.EditorView.editable.of(false),
         m.EditorView.contentAttributes.of({ 'aria-label': this.getAttribute(label) ?? '', tabindex: '0', role: 'textbox',
           'aria-multiline': 'true', 'aria-readonly': 'true' })],
     });

@@ -52,18 +52,17 @@ export function usePolled(load, seconds, deps = []) {
 
 /**
  * Handles a form submission. `act` sends the request. `done` receives the response only if the form is still mounted, so it cannot affect
- * a dialog opened later. Errors are always reported.
+ * a dialog opened later. Errors are always reported. `run` does the same without an event, and passes its argument to `act`.
  */
 export function useSubmit(act, done) {
   const [state, setState] = useState({ busy: false, error: /** @type {Error|null} */ (null) });
   const here = useRef(true);
   useEffect(() => () => { here.current = false; }, []);
-  const submit = async event => {
-    event.preventDefault();
+  const run = async argument => {
     if (state.busy) return;
     setState({ busy: true, error: null });
     try {
-      const answer = await act(event);
+      const answer = await act(argument);
       if (here.current) { setState({ busy: false, error: null }); done(answer); }
     } catch (e) {
       const error = e instanceof NetworkError ? new Error(t('unanswered')) : e;
@@ -71,5 +70,6 @@ export function useSubmit(act, done) {
       else toast(error.message, 'bad');
     }
   };
-  return { submit, ...state, forget: () => setState({ busy: false, error: null }) };
+  const submit = event => { event.preventDefault(); return run(event); };
+  return { submit, run, ...state, forget: () => setState({ busy: false, error: null }) };
 }

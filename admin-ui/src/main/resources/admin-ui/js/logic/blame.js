@@ -1,5 +1,6 @@
 // Attributes each line of a text to a version.
-import { diffLines, splitLines } from './merge.js';
+import { diffLines } from './diff.js';
+import { splitLines } from './lines.js';
 
 /** @typedef {{version: number, text: string}} VersionText */
 

@@ -3,6 +3,7 @@
 /** @typedef {{value: string, encoding: string}} Content */
 
 const CHUNK = 0x8000;
+const DUMP_WIDTH = 16;
 
 /** @param {Content} content */
 export function toBytes({ value, encoding }) {
@@ -27,8 +28,11 @@ export function fromBytes(bytes) {
   }
 }
 
-/**
- * Returns CRLF if every line ends with it, and otherwise LF, in which case carriage returns are displayed.
- * @param {string} text
- */
-export const lineEnd = text => (/\r\n/.test(text) && !/[^\r]\n|^\n/.test(text) ? '\r\n' : '\n');
+/** Formats bytes like `hexdump -C`. @param {Uint8Array} bytes */
+export function hexDump(bytes) {
+  return Array.from({ length: Math.ceil(bytes.length / DUMP_WIDTH) }, (_, i) => {
+    const row = [...bytes.subarray(i * DUMP_WIDTH, (i + 1) * DUMP_WIDTH)];
+    const hex = row.map(byte => byte.toString(16).padStart(2, '0')).join(' ').padEnd(3 * DUMP_WIDTH);
+    return `${(i * DUMP_WIDTH).toString(16).padStart(4, '0')}  ${hex} ${String.fromCharCode(...row).replace(/[^ -~]/g, '.')}`;
+  }).join('\n');
+}

@@ -1,10 +1,11 @@
 // An edited value. `base` is the version that the user saw, on which publishing is conditional.
+import { escapeInvisible } from './invisible.js';
 import { merge } from './merge.js';
 
 /** @typedef {import('./content.js').Content} Content */
 /**
- * A version of a key. Version 0 means that the key does not exist.
- * @typedef {Content & {version: number, zxid?: string, author?: string, comment?: string, timeMs?: number}} Version
+ * A version of a key or a znode. Version 0 means that it does not exist. A znode's version has its czxid in `created`, and a `label`.
+ * @typedef {Content & {version: number, zxid?: string, author?: string, comment?: string, timeMs?: number, created?: string, label?: string}} Version
  */
 /** @typedef {Content & {base: Version}} Draft */
 
@@ -17,6 +18,10 @@ export const ABSENT = { version: 0, value: '', encoding: 'utf-8' };
  * @param {Content} content
  */
 export const isText = content => content.encoding !== 'base64' && !content.value.includes('\0');
+/** Whether a browser's text field can edit a value without changing or hiding a part of it. @param {Content} content */
+export const isPlainLine = content => isText(content) && !/[\r\n]/.test(content.value) && escapeInvisible(content.value) === content.value;
+/** @param {Version} a @param {Version} b */
+export const sameVersion = (a, b) => a.version === b.version && a.created === b.created;
 /** @param {Content} a @param {Content} b */
 export const sameContent = (a, b) => a.value === b.value && a.encoding === b.encoding;
 
@@ -35,11 +40,12 @@ export const withContent = (draft, content) => ({ base: draft.base, value: conte
  */
 export const keepMine = (draft, theirs) => ({ ...draft, base: theirs });
 /**
- * A three-way merge requires three text values.
+ * A three-way merge requires three text values. Two single lines can only conflict, so the user chooses one instead.
  * @param {Draft} draft
  * @param {Version} theirs
  */
-export const canMerge = (draft, theirs) => [draft, draft.base, theirs].every(isText) && theirs.version > 0;
+export const canMerge = (draft, theirs) => [draft, draft.base, theirs].every(isText) && theirs.version > 0
+  && [draft, theirs].some(side => /[\r\n]/.test(side.value));
 /**
  * @param {Draft} draft
  * @param {Version} theirs

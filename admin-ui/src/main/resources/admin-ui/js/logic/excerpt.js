@@ -1,7 +1,8 @@
 // Single-line excerpts of values. When several values of a key are shown together, each excerpt shows where they differ.
+import { changedRegions, commonEnds, diffLines } from './diff.js';
 import { isText } from './draft.js';
 import { revealInvisible } from './invisible.js';
-import { diffLines, splitLines } from './merge.js';
+import { splitLines } from './lines.js';
 import { maskSecrets } from './secrets.js';
 
 /** @typedef {import('./content.js').Content} Content */
@@ -22,22 +23,24 @@ const split = (line, from, to) => [
   clip(line.slice(to), CONTEXT_MAX),
 ];
 
-/** Splits the first line in which the texts differ around the difference. @param {string[]} texts @return {Parts[]} */
+/** Splits the first run of lines in which the texts differ around the difference. @param {string[]} texts not all equal @return {Parts[]} */
 export function firstDifference(...texts) {
-  const [first] = texts;
-  let at = 0;
-  while (at < first.length && texts.every(text => text[at] === first[at])) at++;
-  const start = at === 0 ? 0 : first.lastIndexOf('\n', at - 1) + 1;
-  const lines = texts.map(text => text.slice(start).split('\n', 1)[0]);
-  let from = at - start;
-  if (lines.every(line => line === lines[0])) { // one text ends here, and the others continue on the next line
-    return texts.map(text => split(lines[0] + text.slice(at).replace('\n', '⏎').split('\n', 1)[0], from, Infinity));
-  }
-  let tail = 0;
-  while (lines.every(line => line.length - from > tail && line.at(-1 - tail) === lines[0].at(-1 - tail))) tail++;
-  for (let n = 0; n < CONTEXT_MAX && WORD.test(lines[0].charAt(from - 1)); n++) from--;
-  for (let n = 0; n < CONTEXT_MAX && WORD.test(lines[0].charAt(lines[0].length - tail)); n++) tail--;
-  return lines.map(line => split(line, from, line.length - tail));
+  const all = texts.map(splitLines);
+  const [base] = all;
+  const [{ from, to, sides }] = changedRegions(base, all);
+  // An unchanged neighbor shows where lines were inserted or deleted.
+  const inserted = sides.some(lines => lines.length === 0);
+  const [above, below] = !inserted ? ['', ''] : to < base.length ? ['', base[to]] : [base[from - 1] ?? '', ''];
+  const runs = sides.map(lines => lines.join(''));
+  let { head, tail } = commonEnds(...runs);
+  const [first] = runs;
+  if (runs.some(run => WORD.test(run.charAt(head)))) for (let n = 0; n < CONTEXT_MAX && WORD.test(first.charAt(head - 1)); n++) head--;
+  if (runs.some(run => WORD.test(run.charAt(run.length - tail - 1)))) for (let n = 0; n < CONTEXT_MAX && WORD.test(first.charAt(first.length - tail)); n++) tail--;
+  return runs.map(run => {
+    const rest = (run.slice(run.length - tail) + below).replace(/\n$/, '');
+    const end = above.length + run.length - tail;
+    return split(((above + run).slice(0, end) + rest).replaceAll('\n', '⏎'), above.length + head, end);
+  });
 }
 
 /**

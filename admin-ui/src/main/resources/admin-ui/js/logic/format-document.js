@@ -1,6 +1,6 @@
 // Formats JSON, YAML and XML. Only insignificant whitespace changes.
 import { parseAllDocuments } from '../../vendor/yaml.js';
-import { lineEnd } from './content.js';
+import { lineEnd, splitMark } from './lines.js';
 
 /** Removes whitespace outside string literals. @param {string} text */
 const strip = text => text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, (_, string) => string ?? '');
@@ -105,15 +105,16 @@ const xml = text => `${elements(text).parts.filter(part => typeof part !== 'stri
 const BY_FORMAT = { json, yaml, xml };
 
 /**
- * Formats a document, preserving its line endings. Returns null if it is invalid or if formatting would change its meaning.
+ * Formats a document, preserving its line endings and byte order mark. Returns null if it is invalid or if formatting would change its meaning.
  * @param {'json'|'yaml'|'xml'} format
- * @param {string} text
+ * @param {string} value
  */
-export function formatDocument(format, text) {
+export function formatDocument(format, value) {
+  const [mark, text] = splitMark(value);
   try {
     const tidy = BY_FORMAT[format](text);
     // detects lost number precision and duplicate keys
-    return strip(tidy) === strip(text) ? tidy.replace(/\r?\n/g, lineEnd(text)) : null;
+    return strip(tidy) === strip(text) ? mark + tidy.replace(/\r?\n/g, lineEnd(text)) : null;
   } catch {
     return null;
   }

@@ -36,31 +36,6 @@ export function mergeStep({ key, before, after }, base) {
   return conflicts ? null : stepOf(key, before, { value: text, encoding: 'utf-8' });
 }
 
-/** Metadata that operating systems and tools add to folders and archives. @param {string} path */
-const isSystemFile = path => /(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/.test(path);
-
-/**
- * Maps file paths to keys. If `bare`, a common top-level folder is stripped.
- * @param {string[]} paths
- * @param {boolean} bare
- * @return {[path: string, key: string][]}
- */
-export function pathsToKeys(paths, bare) {
-  const files = paths.filter(path => !path.endsWith('/') && !isSystemFile(path)).map(path => path.replaceAll('\\', '/'));
-  const top = `${(files[0] ?? '').split('/')[0]}/`;
-  const common = bare && files.every(path => path.startsWith(top)) ? top.length : 0;
-  return files.map(path => /** @type {[string, string]} */ ([path, path.slice(common)]));
-}
-
-/**
- * Detects a Nacos or Apollo export, whose file paths differ from the keys that its clients read.
- * @param {string[]} paths
- */
-export function detectExporter(paths) {
-  if (paths.some(path => /(^|\/)(\.metadata\.yml|\.meta\.yml|DEFAULT_GROUP\/[^/]+)$/.test(path))) return 'Nacos';
-  return paths.some(path => /(^|[\\/])([^\\/+]+)[\\/][^\\/+]+[\\/]\2\+[^\\/+]+\+[^\\/]+$/.test(path)) ? 'Apollo' : null;
-}
-
 /**
  * Returns one step per key, changed keys first.
  * @param {Map<string, Content & {version: number}>} present

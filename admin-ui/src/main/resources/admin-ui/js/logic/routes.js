@@ -7,7 +7,10 @@ export const link = (page, ...rest) => `#/${[page, ...rest].map(encodeURICompone
 export const lockPath = name => (name.startsWith('/') ? name : `/locks/${name}`).replace(/(?<=.)\/+$/, '');
 
 /** @param {string} hash */
-export const withoutQuery = hash => hash.split('?')[0];
+const withoutQuery = hash => hash.split('?')[0];
+
+/** Identifies what a page shows. Of the query, only a znode's path is a part of that. @param {string} hash */
+export const subjectOf = hash => `${withoutQuery(hash)}?${parseRoute(hash).query.get('path') ?? ''}`;
 
 /**
  * Updates query parameters. An empty value removes the parameter.

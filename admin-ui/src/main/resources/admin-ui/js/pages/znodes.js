@@ -1,6 +1,7 @@
 // The Znodes page: the tree as ZooKeeper clients see it. Changes require edit mode.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { lazy } from '../components/lazy.js';
 import { Skeleton } from '../components/skeleton.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
@@ -9,9 +10,11 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { decodeName, nameLabel } from '../logic/znode-names.js';
 import { ownerOf } from '../logic/znode.js';
 import { formatZxid } from '../logic/zxid.js';
-import { link, route, useTitle } from '../state.js';
+import { link, route, unsavedWork, useTitle } from '../state.js';
 import { ZnodeData } from '../znodes/data.js';
 import { CopyZnodeDialog, DeleteZnodeDialog, NewZnodeDialog } from '../znodes/dialogs.js';
+
+const DataEditor = lazy(() => import('../znodes/data-editor.js').then(m => m.DataEditor));
 
 const childPath = (path, name) => (path === '/' ? `/${name}` : `${path}/${name}`);
 const at = path => `${link('tree')}?path=${encodeURIComponent(path)}`;
@@ -70,12 +73,17 @@ export function ZnodesPage() {
   const overriding = api.overridingAcls.value;
   useEffect(() => () => { api.overridingAcls.value = false; }, []);
   const { answer: last, error, refresh } = usePolled(() => api.znode(path), overriding ? AUDITED_POLL_S : POLL_S, [path, overriding]);
-  const answer = error?.status === 404 ? null : last;
+  const absent = error?.status === 404;
+  const answer = absent ? null : last;
   const mayWrite = usePermission('write', `path:${path}`).allowed;
   const restricted = error?.status === 403 || answer?.acl?.every(one => one.id !== 'anyone' || one.perms !== 'cdrwa');
   const mayOverride = usePermission('administer', 'server').allowed && (restricted || overriding);
   const [editing, setEditing] = useState(false);
   const [dialog, setDialog] = useState(/** @type {'new'|'copy'|'remove'|null} */ (null));
+  const toggleEditing = ({ target }) => {
+    if (!unsavedWork.guard || unsavedWork.guard()) setEditing(target.checked);
+    else target.checked = true;
+  };
   const close = () => setDialog(null);
   useEffect(() => { if (!answer && dialog !== 'new') close(); }, [Boolean(answer)]); // it must not reopen for another znode
   return html`<div class="page">
@@ -85,26 +93,25 @@ export function ZnodesPage() {
         <button type="button" id="remove-znode" class="danger" disabled=${path === '/' || !answer} onClick=${() => setDialog('remove')}>${t('key.delete')}</button>`}
       ${mayOverride && html`<label class="choice"><input type="checkbox" id="override-acl" role="switch" checked=${overriding}
         onChange=${e => { api.overridingAcls.value = e.target.checked; }} />${t('tree.override')}</label>`}
-      ${mayWrite && html`<label class="choice"><input type="checkbox" id="edit" role="switch" checked=${editing} onChange=${e => setEditing(e.target.checked)} />${t('tree.edit')}</label>`}</div>
+      ${mayWrite && html`<label class="choice"><input type="checkbox" id="edit" role="switch" checked=${editing} onChange=${toggleEditing} />${t('tree.edit')}</label>`}</div>
     <${Owner} path=${path} />
-    ${!answer && (error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`)}
-    ${answer && html`<div class="columns">
+    ${!answer && !(absent && editing) && (error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`)}
+    <div class="columns">
       <div class="part">
-        <section class="panel"><h2>${t('tree.data')}</h2>
-          <${ZnodeData} key=${`${path} ${answer.stat.czxid} ${editing}`} path=${path} content=${answer.data === null ? null : { value: answer.data, encoding: answer.encoding ?? 'utf-8' }}
-            version=${answer.stat.version} editing=${editing} onSaved=${refresh} /></section>
-        <section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
+        ${editing ? html`<${DataEditor} key=${path} path=${path} znode=${answer} absent=${absent} onSaved=${refresh} />`
+          : answer && html`<section class="panel"><h2>${t('tree.data')}</h2><${ZnodeData} key=${path} znode=${answer} /></section>`}
+        ${answer && html`<section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
           <ul class="rules mono">${answer.children.map(name =>
             html`<li><${NameLink} path=${childPath(path, name)} name=${name} /></li>`)}</ul>
           ${answer.children.length < answer.stat.numChildren && html`<p class="quiet">${t('tree.more')}</p>`}
-        </section>
+        </section>`}
       </div>
-      <div class="part">
+      ${answer && html`<div class="part">
         <details id="stat"><summary>Stat <span class="quiet">${t('key.version', { n: answer.stat.version })} · ${t('key.size', { n: formatNumber(answer.stat.dataLength) })}</span></summary>
           <div class="scroll" tabindex="0" role="group" aria-label="Stat"><${StatTable} stat=${answer.stat} /></div></details>
         ${answer.acl && html`<${Acl} acl=${answer.acl} />`}
         <${Watches} path=${path} />
-      </div></div>`}
+      </div>`}</div>
     ${dialog === 'new' && html`<${NewZnodeDialog} parent=${path} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
     ${dialog === 'copy' && answer && html`<${CopyZnodeDialog} path=${path} below=${answer.below} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
     ${dialog === 'remove' && answer && html`<${DeleteZnodeDialog} path=${path} stat=${answer.stat} below=${answer.below} onClose=${close}

@@ -1,25 +1,21 @@
-// Dialogs that create, copy and delete znodes.
+// Dialogs that name, copy and delete znodes.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
 import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
-import { toBytes } from '../logic/content.js';
 import { toast } from '../state.js';
 
+/** Prompts for a name. The znode is created when its data is saved. */
 export function NewZnodeDialog({ parent, onClose, onDone }) {
-  const { submit, busy, error } = useSubmit(async event => {
-    const { name, data } = event.target.elements;
-    const path = `${parent === '/' ? '' : parent}/${name.value.trim()}`;
-    await api.writeZnode(path, toBytes({ value: data.value, encoding: 'utf-8' }));
-    return path;
-  }, onDone);
+  const submit = event => {
+    event.preventDefault();
+    onDone(`${parent === '/' ? '' : parent}/${event.target.elements.name.value.trim()}`);
+  };
   return html`<${Dialog} small title=${t('tree.new')} onClose=${onClose}><form onSubmit=${submit}>
     <label class="field"><span>${t('tree.name', { parent })}</span><input name="name" required autocomplete="off" /></label>
-    <label class="field"><span>${t('tree.data')}</span><textarea name="data" class="mono" rows="4" spellcheck=${false}></textarea></label>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
-      <button class="primary" type="submit" disabled=${busy}>${t('create')}</button></div></form></${Dialog}>`;
+      <button class="primary" type="submit">${t('tree.new.go')}</button></div></form></${Dialog}>`;
 }
 
 /** @param below number of descendants */

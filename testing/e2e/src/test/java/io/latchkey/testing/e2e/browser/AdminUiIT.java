@@ -252,42 +252,6 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void the_znode_editor_follows_new_versions_until_it_has_edits() throws Exception {
-        others.send("PUT", "tree?path=/edited", "zero");
-        open("tree?path=/edited");
-        browser.see("main pre", "zero");
-        browser.click("#edit");
-        for (int version = 1; version <= 2; version++) {
-            browser.fill("main textarea", "mine " + version);
-            browser.click("main form .primary");
-            browser.see("#stat summary", "Version " + version);
-        }
-        others.send("PUT", "tree?path=/edited&version=2", "theirs");
-        browser.await("return document.querySelector('main textarea').value === 'theirs';");
-
-        browser.fill("main textarea", "late");
-        others.send("PUT", "tree?path=/edited&version=3", "theirs again");
-        browser.see("#stat summary", "Version 4");
-        browser.click("main form .primary");
-        browser.see("main .banner.bad", "modified concurrently");
-    }
-
-    @Test
-    void the_znode_editor_shows_a_znode_that_was_recreated_with_the_same_version() throws Exception {
-        others.send("PUT", "tree?path=/recreated", "old");
-        open("tree?path=/recreated");
-        browser.see("main pre", "old");
-        browser.click("#edit");
-        browser.fill("main textarea", "old, edited");
-        // A background tab does not poll, so it misses the deletion.
-        browser.run("Object.defineProperty(document, 'hidden', {value: true, configurable: true});");
-        others.send("DELETE", "tree?path=/recreated&version=0", "");
-        others.send("PUT", "tree?path=/recreated", "new");
-        browser.run("delete document.hidden; document.dispatchEvent(new Event('visibilitychange'));");
-        browser.await("return document.querySelector('main textarea')?.value === 'new';");
-    }
-
-    @Test
     void a_deadlock_is_shown_until_it_resolves() throws Exception {
         try (LockClient one = TolerantClients.lockClient(cluster.server(1));
                 LockClient two = TolerantClients.lockClient(cluster.server(2));

@@ -88,6 +88,21 @@ class ConcurrentRolloutEditsIT extends FleetTestBase {
     }
 
     @Test
+    void a_file_keeps_its_line_endings_when_it_is_edited_in_a_retry() throws Exception {
+        ann.send("POST", path("/rollouts"), "{'changes': [%s], %s}".formatted(change(FILE, "a: 1\r\nb: 2\n"), STEPS));
+        ann.send("POST", path("/rollouts/1/abort"), "{}");
+        openEndedRollout();
+        openRetry("edit");
+
+        browser.click("dialog .plan .change .reveal"); // the current value has a password
+        browser.append("c: 3");
+        browser.click("#publish-now:enabled");
+
+        browser.see("#arriving .rollout-header");
+        assertThat(valuesOf(2)).isEqualTo(Map.of(FILE, "a: 1\r\nb: 2\nc: 3"));
+    }
+
+    @Test
     void a_draft_leaves_a_schedule_intact_until_its_cancellation_is_acknowledged() throws Exception {
         start(ann, later());
         interfere(Interference.DRAFT);

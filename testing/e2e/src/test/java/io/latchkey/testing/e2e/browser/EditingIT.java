@@ -6,8 +6,13 @@ import io.latchkey.testing.e2e.StockClients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -25,7 +30,7 @@ class EditingIT extends BrowserTestBase {
     private static final int MANY = 2_000;
 
     EditingIT() {
-        super(1, "");
+        super(1, "adminKeyRequired: false");
     }
 
     private void publish() {
@@ -223,6 +228,66 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
+    void typing_deleting_and_undoing_preserve_mixed_line_endings_and_indentation() throws Exception {
+        others.publish("exact", "odd", "a\r\n\tb\rc\u0001\n");
+        openKey("exact", "odd");
+        browser.see("main .badge", "CRLF + CR + LF");
+        browser.write("x");
+        browser.undo();
+        browser.awaitAbsent("main .badge", "edited");
+
+        browser.prepend("" + Keys.END + "1" + Keys.ENTER + "2" + Keys.RIGHT + Keys.ENTER);
+        publish();
+
+        assertThat(others.text("exact", "odd")).isEqualTo("a1\r\n2\r\n\r\tb\rc\u0001\n");
+    }
+
+    @Test
+    void a_conflict_in_a_single_line_is_resolved_without_adding_a_line_break() throws Exception {
+        others.publish("race", "size", "10");
+        openKey("race", "size");
+        browser.write("30");
+        others.publish("race", "size", "20");
+        browser.click("main .banner.warn button");
+        browser.see("#keep-mine");
+        browser.awaitAbsent("#merge", "");
+        browser.click("#keep-mine");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+
+        browser.see("main .badge", "Version 3");
+        assertThat(others.text("race", "size")).isEqualTo("30");
+    }
+
+    @Test
+    void keys_survive_a_windows_archive_and_an_export() throws Exception {
+        others.publish("zipped", "conf", "parent");
+        Path windows = dir.resolve("windows.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(windows))) {
+            zip.putNextEntry(new ZipEntry("conf\\app.properties"));
+            zip.write("a=1\r\n".getBytes(StandardCharsets.UTF_8));
+        }
+        open("config/zipped");
+        browser.click("#import");
+        browser.load("#import-files", windows);
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+        browser.awaitAbsent("dialog", "Publish");
+        assertThat(others.text("zipped", "conf/app.properties")).isEqualTo("a=1\r\n");
+
+        browser.run("HTMLAnchorElement.prototype.click = () => {}; URL.createObjectURL = blob => window.saved = blob;");
+        browser.click("#export");
+        browser.click("#export-now");
+        browser.await("return Boolean(window.saved)");
+        String saved = (String) browser.run("return btoa(String.fromCharCode(...await window.saved.bytes()))");
+        Path export = Files.write(dir.resolve("export.zip"), Base64.getDecoder().decode(saved));
+        try (var zip = new ZipFile(export.toFile())) {
+            assertThat(zip.stream().map(ZipEntry::getName)).containsExactly("conf/.value", "conf/app.properties");
+            assertThat(zip.getComment()).as("the mark that the CLI reads").isEqualTo("latchkey export");
+        }
+    }
+
+    @Test
     void a_byte_order_mark_stays_first_when_text_is_prepended() throws Exception {
         others.publish("exact", "marked", "\uFEFFmax=1");
         openKey("exact", "marked");
@@ -340,6 +405,90 @@ class EditingIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
         assertThat(others.bytes("exact", "logo.png")).isEqualTo(before);
+    }
+
+    private void editZnode(String path, String data) throws Exception {
+        others.send("PUT", "tree?path=" + path, data);
+        open("tree?path=" + path);
+        browser.click("#edit");
+    }
+
+    /** Polls immediately, as a tab does when it becomes visible. */
+    private void poll() {
+        browser.run("document.dispatchEvent(new Event('visibilitychange'));");
+    }
+
+    private String znodeData(String path) throws Exception {
+        return others.send("GET", "tree?path=" + path, "").getString("data");
+    }
+
+    @Test
+    void a_znode_keeps_its_bytes_and_merges_with_a_concurrent_change() throws Exception {
+        editZnode("/edited", "a=1\r\nb=\u0002\r\n");
+        browser.append("c=3" + Keys.ENTER);
+        browser.click("#save-znode");
+        browser.see("#stat summary", "Version 1");
+        assertThat(znodeData("/edited")).isEqualTo("a=1\r\nb=\u0002\r\nc=3\r\n");
+        browser.screenshot("znode-editor");
+
+        others.send("PUT", "tree?path=/edited&version=1", "a=1\nb=2\n");
+        poll();
+        browser.seeEditorText("b=2");
+        browser.append("c=4" + Keys.ENTER);
+        others.send("PUT", "tree?path=/edited&version=2", "a=1\nb=3");
+        browser.pressWithControl("s");
+        browser.see("dialog .sides", "Version 3");
+        browser.screenshot("znode-conflict");
+        browser.click("#merge");
+        browser.see("#stat summary", "Version 4");
+        assertThat(znodeData("/edited")).isEqualTo("a=1\nb=3\nc=4\n");
+    }
+
+    @Test
+    void the_edits_of_a_znode_outlast_navigation_and_its_deletion() throws Exception {
+        editZnode("/recreated", "old");
+        browser.append(", edited");
+        browser.run("window.asked = 0; window.confirm = () => { window.asked++; return false; };");
+        browser.click(".crumbs a", "/");
+        browser.await("return window.asked === 1 && location.hash.includes('recreated');");
+        browser.click("#edit");
+        browser.await("return window.asked === 2 && document.querySelector('#edit').checked;");
+
+        others.send("DELETE", "tree?path=/recreated&version=0", "");
+        poll();
+        browser.see("#znode-data .banner", "deleted this znode");
+        others.send("PUT", "tree?path=/recreated", "new, with the same version");
+        browser.click("#save-znode");
+        browser.see("dialog .banner", "changed this znode");
+        assertThat(znodeData("/recreated")).startsWith("new");
+        browser.click("#keep-mine");
+
+        browser.see("#stat summary", "Version 1");
+        assertThat(znodeData("/recreated")).isEqualTo("old, edited");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 404"));
+    }
+
+    @Test
+    void a_binary_znode_is_created_previewed_and_replaced_from_files() throws Exception {
+        byte[] replacement = {(byte) 0xfe, '\r', '\n'};
+        editZnode("/files", "");
+        browser.click("#new-znode");
+        browser.fill("dialog input[name=name]", "logo");
+        browser.press(Keys.ENTER);
+        browser.see("#save-znode", "Create");
+        browser.load("input[type=file]", Files.write(dir.resolve("logo"), new byte[] {(byte) 0x89, 'P', 0}));
+        browser.click(".dump summary");
+        browser.see(".dump pre", "89 50 00");
+        browser.click("#save-znode");
+        browser.see("#stat summary", "Version 0 · 3 bytes");
+        browser.screenshot("znode-binary");
+
+        browser.load("input[type=file]", Files.write(dir.resolve("logo"), replacement));
+        browser.click("#save-znode");
+
+        browser.see("#stat summary", "Version 1");
+        assertThat(Base64.getDecoder().decode(znodeData("/files/logo"))).isEqualTo(replacement);
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 404"));
     }
 
     private void createManyKeys() throws IOException, InterruptedException, org.apache.zookeeper.KeeperException {

@@ -595,8 +595,8 @@ class SignInIT extends BrowserTestBase {
         browser.see("main pre", "gold");
         browser.screenshot("override-acl");
         browser.click("#edit");
-        browser.fill("main textarea", "silver");
-        browser.click("main button[type=submit]");
+        browser.write("silver");
+        browser.click("#save-znode");
         browser.see(".toast", "Saved");
         go("access");
         browser.click("main nav a[href$=audit]");

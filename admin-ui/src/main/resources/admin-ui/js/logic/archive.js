@@ -1,0 +1,105 @@
+// Maps keys to files and zip archives, in the layout of `latchkey export` and `latchkey import`.
+import { unzipSync, zipSync } from '../../vendor/zip.js';
+import { fromBytes, toBytes } from './content.js';
+
+/** @import { Content } from './content.js' */
+/** @typedef {[path: string, bytes: Uint8Array]} File */
+
+/** The file for the value of a key that is also a folder. */
+const OWN_VALUE = '/.value';
+/** The comment that marks an archive in which every file is a key, regardless of its name. */
+const MARK = 'latchkey export';
+/** A zip archive ends with its comment, which follows its length in two bytes. */
+const TRAILER = new Uint8Array([MARK.length, 0, ...new TextEncoder().encode(MARK)]);
+/** Maximum total size of an import. */
+export const BYTES_MAX = 16_000_000;
+
+/** Files or keys that cannot be converted. The message is a translation key. */
+export class ArchiveError extends Error {
+  /** @param {string} reason @param {Record<string, string>} details */
+  constructor(reason, details = {}) {
+    super(reason);
+    this.details = details;
+  }
+}
+
+/** @param {(Content & {key: string, timeMs?: number})[]} entries */
+export function zipKeys(entries) {
+  const folders = new Set(
+    entries.flatMap(({ key }) => [...key.matchAll(/\//g)].map(({ index }) => key.slice(0, index))),
+  );
+  /** @type {Parameters<typeof zipSync>[0]} */
+  const files = Object.create(null);
+  for (const { key, timeMs, ...content } of entries) {
+    if (key.endsWith(OWN_VALUE)) throw new ArchiveError('export.reserved', { key });
+    files[folders.has(key) ? key + OWN_VALUE : key] = [toBytes(content), { mtime: timeMs }];
+  }
+  // fflate writes an empty comment, and has no option for another.
+  return new Blob([zipSync(files).subarray(0, -2), TRAILER]);
+}
+
+/** Archives do not record the encoding of names that are not UTF-8. @param {Uint8Array} bytes */
+function decodeName(bytes) {
+  const { value, encoding } = fromBytes(bytes);
+  if (encoding !== 'utf-8') throw new ArchiveError('import.names');
+  return value;
+}
+
+/** Checks the uncompressed size before extracting, to reject oversized archives. @param {Uint8Array} archive @return {File[]} */
+function unzip(archive) {
+  let total = 0;
+  /** @type {string[]} with duplicates, which the result of fflate cannot have */
+  const names = [];
+  const files = unzipSync(archive, {
+    filenameDecoder: decodeName,
+    filter: ({ name, compression, size, originalSize }) => {
+      total += originalSize;
+      if (total > BYTES_MAX) throw new ArchiveError('import.large');
+      // fflate would return the ciphertext, which is longer than the file.
+      if (compression === 0 && size !== originalSize) throw new ArchiveError('import.encrypted', { name });
+      names.push(name);
+      return true;
+    },
+  });
+  return names.map(name => [name, files[name]]);
+}
+
+/** @param {File[]} files */
+function toKeys(files) {
+  /** @type {Map<string, Content>} */
+  const values = new Map();
+  for (const [path, bytes] of files) {
+    const key = path.endsWith(OWN_VALUE) ? path.slice(0, -OWN_VALUE.length) : path;
+    if (values.has(key)) throw new ArchiveError('import.twice', { key });
+    values.set(key, fromBytes(bytes));
+  }
+  return values;
+}
+
+/** Detects a Nacos or Apollo export, whose file paths differ from the keys that its clients read. @param {string[]} paths */
+export function detectExporter(paths) {
+  if (paths.some(path => /(^|\/)(\.metadata\.yml|\.meta\.yml|DEFAULT_GROUP\/[^/]+)$/.test(path))) return 'Nacos';
+  return paths.some(path => /(^|\/)([^/+]+)\/[^/+]+\/\2\+[^/+]+\+[^/]+$/.test(path)) ? 'Apollo' : null;
+}
+
+/** A folder, or metadata that operating systems and tools add. */
+const NOT_A_KEY = /\/$|(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/;
+
+/** @param {File[]} files @param {boolean} inFolder whether each path starts with the name of the chosen folder */
+export function keysOfFiles(files, inFolder) {
+  const center = detectExporter(files.map(([path]) => path));
+  if (center) throw new ArchiveError('import.others', { center });
+  const wanted = files.filter(([path]) => !NOT_A_KEY.test(path));
+  return toKeys(inFolder ? wanted.map(([path, bytes]) => [path.slice(path.indexOf('/') + 1), bytes]) : wanted);
+}
+
+/** @param {Uint8Array} archive */
+export function keysOfZip(archive) {
+  const files = unzip(archive);
+  if (TRAILER.every((byte, i) => byte === archive.at(i - TRAILER.length))) return toKeys(files);
+  // Some Windows tools separate folders with backslashes.
+  return keysOfFiles(
+    files.map(([path, bytes]) => [path.replaceAll('\\', '/'), bytes]),
+    false,
+  );
+}
