@@ -115,7 +115,10 @@ class ListsIT extends BrowserTestBase {
         "/keys, config/tabs",
         "/history, config/tabs/pool?tab=history",
         "/delivery, config/tabs/pool?tab=delivery",
-        "/services, sessions"
+        "/sessions, sessions",
+        "/timeline, home",
+        "/locks?, locks",
+        "/history, locks?view=history"
     })
     void a_list_that_cannot_be_loaded_reports_it_and_recovers(String request, String page) throws Exception {
         others.publish("tabs", "pool", "1");
@@ -129,6 +132,31 @@ class ListsIT extends BrowserTestBase {
         recover();
         browser.run("document.querySelectorAll('main .banner.bad button').forEach(retry => retry.click());");
         browser.awaitAbsent("main .banner.bad", "");
+    }
+
+    @Test
+    void the_activity_feed_reaches_old_events() throws Exception {
+        others.publish("feed", "oldest", "1");
+        for (int i = 0; i < 30; i++) {
+            others.publish("feed", "newer", Integer.toString(i));
+        }
+        open("home");
+        browser.click("#timeline ~ .pager button", "Next");
+        browser.see("#timeline", "oldest");
+    }
+
+    @Test
+    void the_lock_list_reaches_and_filters_every_lock() throws Exception {
+        String lease = others.send("POST", "leases", "{'ttlMs': 40000}").getString("lease");
+        for (String name : names(201)) {
+            others.send("POST", "locks/acquire/" + name, "{'lease': '" + lease + "'}");
+        }
+        open("locks?order=name");
+        browser.click(".page > .pager button", "Next");
+        browser.see("#locks", "k0200");
+        browser.fill(".heading input", "k0007");
+        browser.see("#locks", "k0007");
+        others.send("DELETE", "leases/" + lease, "");
     }
 
     @Test
