@@ -38,7 +38,7 @@ const callTree = (method, path, { headers, body } = {}) =>
   callAsAdmin(method, path, { headers: { ...headers, ...(overridingAcls.peek() ? { 'Latchkey-Override-Acl': 'true' } : {}) }, body });
 
 const at = (path, more = {}) => `/tree${query({ path, ...more })}`;
-export const znode = path => callTree('GET', at(path));
+export const znode = (path, after) => callTree('GET', at(path, { after }));
 export const watches = path => call('GET', `/tree/watches${query({ path })}`);
 /** @param {string} path @param {Uint8Array<ArrayBuffer>} data @param {number} [version] expected data version; omit to create the znode */
 export const writeZnode = (path, data, version) => callTree('PUT', at(path, { version }), {

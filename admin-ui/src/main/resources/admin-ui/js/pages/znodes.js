@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { lazy } from '../components/lazy.js';
+import { ListState, Pager, useCursor, usePage } from '../components/list.js';
 import { Skeleton } from '../components/skeleton.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
@@ -54,13 +55,26 @@ function Owner({ path }) {
 const Acl = ({ acl }) => html`<section class="panel"><h2>ACL</h2><ul class="rules mono">${acl.map(one => html`<li>${one.scheme}:${one.id} ${one.perms}</li>`)}</ul></section>`;
 
 const WATCHES_S = 15;
+const WATCHES_SHOWN = 20;
 
 /** Sessions that watch the znode. Requires permission to view the cluster. */
 function Watches({ path }) {
   const mayRead = usePermission('read', 'server').allowed;
-  const { answer } = usePolled(mayRead ? () => api.watches(path) : null, WATCHES_S, [path, mayRead]);
-  return answer && html`<section class="panel" id="watches"><h2>${t('tree.watches')} <span class="quiet">${formatNumber(answer.sessions.length)}</span></h2>
-    <ul class="rules mono">${answer.sessions.slice(0, 20).map(id => html`<li><a href=${`${link('sessions')}?filter=${id}`}>${id}</a></li>`)}</ul></section>`;
+  const list = usePolled(mayRead ? () => api.watches(path) : null, WATCHES_S, [path, mayRead]);
+  const page = usePage(list.answer?.sessions ?? [], [path], WATCHES_SHOWN);
+  if (!list.answer) return html`<${ListState} ...${list} optional />`;
+  return html`<section class="panel" id="watches"><h2>${t('tree.watches')} <span class="quiet">${formatNumber(list.answer.sessions.length)}</span></h2>
+    <ul class="rules mono">${page.rows.map(id => html`<li><a href=${`${link('sessions')}?filter=${id}`}>${id}</a></li>`)}</ul><${Pager} ...${page} /></section>`;
+}
+
+/** The znode has the first page. The others are loaded here, so that turning a page does not reload the editor. */
+function Children({ path, znode, seconds }) {
+  const { cursor, paging } = useCursor([path]);
+  const later = usePolled(cursor ? () => api.znode(path, cursor) : null, seconds, [path, cursor]);
+  const list = cursor ? later : { answer: znode };
+  return html`<section class="panel" id="children"><h2>${t('tree.children')} <span class="quiet">${formatNumber(znode.stat.numChildren)}</span></h2>
+    <ul class="rules mono">${list.answer?.children.map(name => html`<li><${NameLink} path=${childPath(path, name)} name=${name} /></li>`)}</ul>
+    <${ListState} ...${list} ...${paging(list.answer?.next)} /></section>`;
 }
 
 const POLL_S = 3;
@@ -72,7 +86,8 @@ export function ZnodesPage() {
   useTitle(nameLabel(path), t('nav.tree'));
   const overriding = api.overridingAcls.value;
   useEffect(() => () => { api.overridingAcls.value = false; }, []);
-  const { answer: last, error, refresh } = usePolled(() => api.znode(path), overriding ? AUDITED_POLL_S : POLL_S, [path, overriding]);
+  const seconds = overriding ? AUDITED_POLL_S : POLL_S;
+  const { answer: last, error, refresh } = usePolled(() => api.znode(path), seconds, [path, overriding]);
   const absent = error?.status === 404;
   const answer = absent ? null : last;
   const mayWrite = usePermission('write', `path:${path}`).allowed;
@@ -100,11 +115,7 @@ export function ZnodesPage() {
       <div class="part">
         ${editing ? html`<${DataEditor} key=${path} path=${path} znode=${answer} absent=${absent} onSaved=${refresh} />`
           : answer && html`<section class="panel"><h2>${t('tree.data')}</h2><${ZnodeData} key=${path} znode=${answer} /></section>`}
-        ${answer && html`<section class="panel"><h2>${t('tree.children')} <span class="quiet">${formatNumber(answer.stat.numChildren)}</span></h2>
-          <ul class="rules mono">${answer.children.map(name =>
-            html`<li><${NameLink} path=${childPath(path, name)} name=${name} /></li>`)}</ul>
-          ${answer.children.length < answer.stat.numChildren && html`<p class="quiet">${t('tree.more')}</p>`}
-        </section>`}
+        ${answer && html`<${Children} path=${path} znode=${answer} seconds=${seconds} />`}
       </div>
       ${answer && html`<div class="part">
         <details id="stat"><summary>Stat <span class="quiet">${t('key.version', { n: answer.stat.version })} · ${t('key.size', { n: formatNumber(answer.stat.dataLength) })}</span></summary>

@@ -104,6 +104,16 @@ class ListsIT extends BrowserTestBase {
         browser.see("#deleted", "k0000");
     }
 
+    @Test
+    void every_child_of_a_znode_is_listed() throws Exception {
+        others.publishTogether("wide", names(1_001));
+        open("tree?path=/config/wide");
+        browser.see("#children", "k0999");
+        browser.click("#children .pager button", "Next");
+        browser.click("#children a", "k1000");
+        browser.see(".crumbs", "k1000");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/deleted, config/tabs?tab=deleted",
