@@ -79,7 +79,7 @@ function PropertyList({ diff: { removed, changed, added, overridden, changes, pr
   if (!total) return html`<p class="quiet">${problem ? t('properties.incomparable') : t('properties.none')}</p>`;
   const counts = { removed: formatNumber(removed), changed: formatNumber(changed), added: formatNumber(added) };
   const cut =
-    total > changes.length && t('delivery.cut', { shown: formatNumber(changes.length), total: formatNumber(total) });
+    total > changes.length && t('list.cut', { shown: formatNumber(changes.length), total: formatNumber(total) });
   return html`<p class="quiet">${t('properties.counts', counts)} ${cut}</p>
     ${overridden && html`<p class="banner warn">${t('properties.overridden', { n: formatNumber(overridden) })}</p>`}
     <ul tabindex="0">${changes.map(change => html`<${Property} change=${change} />`)}</ul>`;
