@@ -79,6 +79,17 @@ test('a merge of changes to different lines keeps every line whole, with its own
   }
 });
 
+test('a merge keeps appended lines apart from a last line that has lost its end', () => {
+  for (let run = 0; run < RUNS; run++) {
+    const end = pick(ENDS);
+    const top = anyMark() + some(4, i => `${i}${pick(CHARACTERS)}${end}`).join('');
+    const appended = `appended${pick(['', ...ENDS])}`;
+    const sides = [`${top}changed`, `${top}last${end}${appended}`];
+    const [theirs, mine] = random(2) ? sides : sides.reverse();
+    assert.deepEqual(merge(`${top}last${end}`, theirs, mine), { text: `${top}changed${end}${appended}`, conflicts: 0 });
+  }
+});
+
 test('an exported archive can be extracted, and imports as the same keys and bytes', async () => {
   const names = ['db', 'url', 'a\\b', '.git', 'Thumbs.db', 'DEFAULT_GROUP', '__proto__', '值', 'a b', '7'];
   const anyKey = () => [pick(names), ...some(2, () => pick(names))].join('/');

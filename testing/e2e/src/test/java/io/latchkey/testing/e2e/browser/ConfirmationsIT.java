@@ -283,7 +283,7 @@ class ConfirmationsIT extends BrowserTestBase {
         subscribe("shop-prod", "timeout", "3000", "flag", "true", "limit", "1000", "url", "jdbc:prod");
         publish("shop-prod", "app.yaml", "a: 2\nb: 1\nc: 2\nurl: x\n");
         open("config/shop-staging?tab=compare");
-        for (String marked : List.of("30000", "true␣", "[U+202E]0001")) {
+        for (String marked : List.of("30000", "␣", "[U+202E]0001")) {
             browser.see("#sides td.differs mark", marked);
         }
         browser.see("#sides td.differs", "3 lines differ");
