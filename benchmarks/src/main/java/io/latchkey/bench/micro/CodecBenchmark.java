@@ -1,9 +1,9 @@
 package io.latchkey.bench.micro;
 
+import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.server.zk.codec.ByteBufFieldWriter;
 import io.latchkey.server.zk.codec.ClientRequest;
-import io.latchkey.server.zk.codec.JuteReader;
-import io.latchkey.server.zk.codec.JuteWriter;
 import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.server.zk.codec.RequestCodec;
 import io.latchkey.zab.tree.Stat;
@@ -35,9 +35,8 @@ public class CodecBenchmark extends MicroBenchmark {
     public int bytes;
 
     private final Stat stat = new Stat(ZXID, ZXID, 1, 2, 3, 4, 5, 0, 100, 0, ZXID);
-    private final JuteReader reader = new JuteReader();
     private final ByteBuf out = Unpooled.buffer(2048);
-    private final ReplyCodec replies = new ReplyCodec(new JuteWriter(out));
+    private final ReplyCodec replies = new ReplyCodec(new ByteBufFieldWriter(out));
     private byte[] data = new byte[0];
     private byte[] request = new byte[0];
     private ByteBuf requestBuffer = Unpooled.EMPTY_BUFFER;
@@ -57,9 +56,9 @@ public class CodecBenchmark extends MicroBenchmark {
     /** Decodes the bytes into a request that can be submitted. */
     @Benchmark
     public ClientRequest decodeSetData() {
-        JuteReader in = reader.reset(requestBuffer, 0, request.length);
-        in.int32();
-        return RequestCodec.decode(in.int32(), in, 0, false);
+        FieldReader in = new FieldReader(requestBuffer.nioBuffer());
+        in.readInt();
+        return RequestCodec.decode(in.readInt(), in, 0, false);
     }
 
     /** Decodes the same bytes into ZooKeeper's records. */

@@ -1,45 +1,53 @@
 package io.latchkey.protocol;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one frame, checking every length against the remaining bytes before allocating. */
-public final class FieldReader {
-    private final byte[] bytes;
-    private final int end;
-    private int position;
+/**
+ * Reads fields in ZooKeeper's encoding (Jute). A length or count alone allocates no memory. All methods throw {@link
+ * MalformedFrameException}.
+ */
+public class FieldReader {
+    private final ByteBuffer frame;
+
+    public FieldReader(ByteBuffer frame) {
+        this.frame = frame;
+    }
 
     public FieldReader(byte[] bytes, int from, int length) {
-        this.bytes = bytes;
-        this.position = from;
-        this.end = from + length;
+        this(ByteBuffer.wrap(bytes, from, length));
+    }
+
+    /** Returns a buffer that is positioned at the next {@code count} bytes. The caller consumes all of them. */
+    protected ByteBuffer next(int count) {
+        if (count < 0 || count > remaining()) {
+            throw new MalformedFrameException("expected " + count + " bytes, but only " + remaining() + " remain");
+        }
+        return frame;
     }
 
     public int remaining() {
-        return end - position;
+        return frame.remaining();
     }
 
-    public int readInt() {
-        requireRemaining(Integer.BYTES);
-        int value = (bytes[position] & 0xff) << 24
-                | (bytes[position + 1] & 0xff) << 16
-                | (bytes[position + 2] & 0xff) << 8
-                | (bytes[position + 3] & 0xff);
-        position += Integer.BYTES;
-        return value;
+    public byte readByte() {
+        return next(Byte.BYTES).get();
     }
 
     public boolean readBool() {
-        requireRemaining(1);
-        return bytes[position++] != 0;
+        return readByte() != 0;
+    }
+
+    public int readInt() {
+        return next(Integer.BYTES).getInt();
     }
 
     public long readLong() {
-        long high = readInt();
-        return high << 32 | (readInt() & 0xffffffffL);
+        return next(Long.BYTES).getLong();
     }
 
     public byte @Nullable [] readBuffer() {
@@ -47,36 +55,33 @@ public final class FieldReader {
         if (length == -1) {
             return null;
         }
-        requireRemaining(length);
-        byte[] value = Arrays.copyOfRange(bytes, position, position + length);
-        position += length;
+        ByteBuffer source = next(length);
+        byte[] value = new byte[length];
+        source.get(value);
         return value;
     }
 
+    public @Nullable String readNullableString() {
+        byte[] value = readBuffer();
+        return value == null ? null : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /** Reads a string, mapping null to "". */
     public String readString() {
-        int length = Math.max(0, readInt());
-        requireRemaining(length);
-        String value = new String(bytes, position, length, StandardCharsets.UTF_8);
-        position += length;
-        return value;
+        String value = readNullableString();
+        return value == null ? "" : value;
     }
 
-    public List<String> readStrings() {
-        int count = Math.max(0, readInt());
-        if (count > remaining() / Integer.BYTES) {
-            throw new MalformedFrameException(
-                    "a list of " + count + " elements does not fit into the remaining " + remaining() + " bytes");
-        }
-        List<String> values = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            values.add(readString());
+    /** Reads a list, mapping null (a negative count) to an empty one. */
+    public <T> List<T> readList(Function<FieldReader, T> element) {
+        List<T> values = new ArrayList<>();
+        for (int left = readInt(); left > 0; left--) {
+            values.add(element.apply(this));
         }
         return values;
     }
 
-    private void requireRemaining(int count) {
-        if (count < 0 || count > remaining()) {
-            throw new MalformedFrameException("expected " + count + " bytes, but only " + remaining() + " remain");
-        }
+    public List<String> readStrings() {
+        return readList(FieldReader::readString);
     }
 }

@@ -1,9 +1,9 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.FieldWriter;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryLedger;
-import io.latchkey.server.zk.codec.JuteWriter;
 import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.server.zk.stats.ConnectionStats;
 import io.netty.buffer.ByteBuf;
@@ -142,10 +142,10 @@ final class ReplyStream {
             return block();
         }
         ByteBuf buffer = gathered();
-        JuteWriter out = loop.writer.reset(buffer);
-        int start = out.position();
+        FieldWriter out = loop.writer.reset(buffer);
+        int start = out.size();
         frame.writeTo(loop.codec);
-        if (full && inFlightBytes + out.position() > BufferCharge.SMALL_BYTES) {
+        if (full && inFlightBytes + out.size() > BufferCharge.SMALL_BYTES) {
             buffer.writerIndex(start);
             gathered = start == 0 ? null : channel.alloc().buffer(start).writeBytes(buffer);
             buffer.release();
@@ -153,7 +153,7 @@ final class ReplyStream {
             return block();
         }
         sent(zxid);
-        loop.traffic.sentBytes(out.bytesSince(start), event);
+        loop.traffic.sentBytes(out.size() - start, event);
         chargeBuffers();
         return true;
     }
@@ -186,7 +186,7 @@ final class ReplyStream {
     }
 
     /** The writer for one frame. It must be used only while no frames are queued. */
-    JuteWriter writer() {
+    FieldWriter writer() {
         return loop.writer.reset(gathered());
     }
 

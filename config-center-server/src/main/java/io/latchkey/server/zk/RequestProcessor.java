@@ -1,6 +1,8 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.Xid;
 import io.latchkey.server.common.MemoryLedger;
@@ -17,8 +19,6 @@ import io.latchkey.server.zk.authn.ClientCertificate;
 import io.latchkey.server.zk.authz.ClientReadFilter;
 import io.latchkey.server.zk.authz.DeniedWrite;
 import io.latchkey.server.zk.codec.ClientRequest;
-import io.latchkey.server.zk.codec.JuteReader;
-import io.latchkey.server.zk.codec.MalformedRequestException;
 import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.server.zk.codec.RequestCodec;
 import io.latchkey.server.zk.lock.LockEntries;
@@ -176,14 +176,14 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         }
     }
 
-    /** @throws MalformedRequestException if the frame lacks even a header */
-    void onFrame(JuteReader frame) {
+    /** @throws MalformedFrameException if the frame lacks even a header */
+    void onFrame(FieldReader frame) {
         int bytes = frame.remaining();
         if (bytes < HEADER_BYTES) {
-            throw new MalformedRequestException("a request of " + bytes + " bytes is shorter than its header");
+            throw new MalformedFrameException("a request of " + bytes + " bytes is shorter than its header");
         }
-        int xid = frame.int32();
-        int type = frame.int32();
+        int xid = frame.readInt();
+        int type = frame.readInt();
         if (xid == Xid.PUSH && type == OpCode.PING.type() && pushes != null) {
             pushes.onReceipt();
             connection.resumeLater();

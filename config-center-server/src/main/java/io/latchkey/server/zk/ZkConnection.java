@@ -1,5 +1,7 @@
 package io.latchkey.server.zk;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.monitoring.ClientStats;
@@ -9,8 +11,6 @@ import io.latchkey.server.zk.authn.ClientAuthenticator;
 import io.latchkey.server.zk.authn.ClientCertificate;
 import io.latchkey.server.zk.codec.ConnectFrame;
 import io.latchkey.server.zk.codec.FrameParser;
-import io.latchkey.server.zk.codec.JuteReader;
-import io.latchkey.server.zk.codec.MalformedRequestException;
 import io.latchkey.server.zk.stats.ClientConnection;
 import io.latchkey.server.zk.stats.ConnectionStats;
 import io.latchkey.server.zkadmin.FourLetterWords;
@@ -24,6 +24,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -162,7 +163,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             }
             frames.compact();
             processor.closeIfDrained();
-        } catch (MalformedRequestException e) {
+        } catch (MalformedFrameException e) {
             loop.logRejection("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());
         }
@@ -200,34 +201,30 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Handles one frame. Returns false if no complete frame is available. */
     private boolean processFrame() {
-        JuteReader reader = loop.reader;
         if (phase == ConnectionPhase.NEW) {
             String word = frames.bufferedBytes() < Integer.BYTES ? null : FourLetterWords.parseWord(frames.peek());
             if (word != null) {
                 respondToWord(word);
                 return false;
             }
-            if (!frames.next(reader)) {
-                return false;
-            }
-            memory.onFrameComplete();
-            loop.traffic.received(Integer.BYTES + reader.remaining());
+        }
+        FieldReader frame = frames.next();
+        if (frame == null) {
+            return false;
+        }
+        memory.onFrameComplete();
+        if (phase == ConnectionPhase.NEW) {
+            loop.traffic.received(Integer.BYTES + frame.remaining());
             loop.traffic.opened();
-            ConnectFrame request = ConnectFrame.decode(reader);
+            ConnectFrame request = ConnectFrame.decode(frame);
             sessionRequested = true;
             loop.onHalfOpenEnded();
             enter(ConnectionPhase.OPENING);
             new SessionHandshake(this, loop, replies, request).proceed();
-            return true;
-        }
-        if (!frames.next(reader)) {
-            return false;
-        }
-        memory.onFrameComplete();
-        if (phase == ConnectionPhase.REVOKED) {
-            onFrameAfterRevocation(reader);
+        } else if (phase == ConnectionPhase.REVOKED) {
+            onFrameAfterRevocation(frame);
         } else {
-            processor.onFrame(reader);
+            processor.onFrame(frame);
         }
         return true;
     }
@@ -270,7 +267,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (response.failed()) {
             fail(response.cause());
         } else if (phase == ConnectionPhase.FOUR_LETTER_WORD) {
-            replies.writer().text(response.result());
+            replies.writer().writeBytes(response.result().getBytes(StandardCharsets.UTF_8));
             closeAfterReplies("the four-letter command has completed");
         }
     }
@@ -307,9 +304,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         loop.scheduleTurnEnd(this);
     }
 
-    private void onFrameAfterRevocation(JuteReader frame) {
-        frame.int32(); // The xid.
-        if (frame.int32() == OpCode.CLOSE_SESSION.type()) {
+    private void onFrameAfterRevocation(FieldReader frame) {
+        frame.readInt(); // The xid.
+        if (frame.readInt() == OpCode.CLOSE_SESSION.type()) {
             // Unlike a close, an expiry starts the lock-delays.
             loop.view()
                     .submit(Submission.ofServer(new Request.ExpireSession(revokedSessionId)))

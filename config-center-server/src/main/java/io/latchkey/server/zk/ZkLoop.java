@@ -25,8 +25,7 @@ import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.server.zk.authn.ClientCertificate;
 import io.latchkey.server.zk.authn.TlsHandshake;
 import io.latchkey.server.zk.authz.ReadAuditCache;
-import io.latchkey.server.zk.codec.JuteReader;
-import io.latchkey.server.zk.codec.JuteWriter;
+import io.latchkey.server.zk.codec.ByteBufFieldWriter;
 import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.server.zk.lock.LockEntries;
 import io.latchkey.server.zk.stats.PacketCounters;
@@ -75,10 +74,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private @Nullable SubscriptionDispatcher feeds;
     private @Nullable LoopSubscriptions subscriptions;
     final PacketCounters traffic = new PacketCounters();
-    /** Shared by all connections, because frames are read and written one at a time. */
-    final JuteReader reader = new JuteReader();
+    /** Shared by all connections, because frames are written one at a time. */
+    final ByteBufFieldWriter writer = new ByteBufFieldWriter(Unpooled.EMPTY_BUFFER);
 
-    final JuteWriter writer = new JuteWriter(Unpooled.EMPTY_BUFFER);
     final ReplyCodec codec = new ReplyCodec(writer);
     private final int sweepMs;
 

@@ -1,5 +1,8 @@
 package io.latchkey.server.zk.codec;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.FieldWriter;
+import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.zab.tree.Session;
@@ -29,17 +32,17 @@ public record ConnectFrame(
     private static final int PROTOCOL_VERSION = 0;
     private static final byte[] NO_PASSWORD = new byte[PASSWORD_BYTES];
 
-    /** @throws MalformedRequestException if the bytes are not a connect frame, or the client is too old */
-    public static ConnectFrame decode(JuteReader in) {
-        in.int32(); // The client's protocol version, which ZooKeeper also ignores.
-        long lastZxidSeen = in.int64();
-        int timeoutMs = in.int32();
-        long sessionId = in.int64();
-        byte[] password = in.buffer();
+    /** @throws MalformedFrameException if the bytes are not a connect frame, or the client is too old */
+    public static ConnectFrame decode(FieldReader in) {
+        in.readInt(); // The client's protocol version, which ZooKeeper also ignores.
+        long lastZxidSeen = in.readLong();
+        int timeoutMs = in.readInt();
+        long sessionId = in.readLong();
+        byte[] password = in.readBuffer();
         boolean hasReadOnlyFlag = in.remaining() > 0;
-        boolean acceptsReadOnly = hasReadOnlyFlag && in.bool();
+        boolean acceptsReadOnly = hasReadOnlyFlag && in.readBool();
         boolean extended = readExtension(in);
-        int flags = extended ? in.int32() : 0;
+        int flags = extended ? in.readInt() : 0;
         return new ConnectFrame(
                 lastZxidSeen,
                 timeoutMs,
@@ -57,52 +60,52 @@ public record ConnectFrame(
     }
 
     /** Reads the extension version. Trailing bytes are ignored, because later versions may add fields. */
-    private static boolean readExtension(JuteReader in) {
+    private static boolean readExtension(FieldReader in) {
         int bytes = in.remaining();
         if (bytes == 0) {
             return false;
         }
-        if (bytes < ProtocolExtension.BYTES || in.int32() != ProtocolExtension.MAGIC) {
-            throw new MalformedRequestException("the connect request has " + bytes + " unexpected trailing bytes");
+        if (bytes < ProtocolExtension.BYTES || in.readInt() != ProtocolExtension.MAGIC) {
+            throw new MalformedFrameException("the connect request has " + bytes + " unexpected trailing bytes");
         }
-        int version = in.int32();
+        int version = in.readInt();
         if (version < ProtocolExtension.VERSION) {
-            throw new MalformedRequestException("the client's Latchkey protocol version must be at least "
+            throw new MalformedFrameException("the client's Latchkey protocol version must be at least "
                     + ProtocolExtension.VERSION + ", but is " + version + "; upgrade the client");
         }
         return true;
     }
 
     /** Writes the response that binds the session to this connection. */
-    public void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
+    public void accept(FieldWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
         writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
     /** Accepts the session on a read-only server. */
-    public void acceptReadOnly(JuteWriter out, Session session) {
+    public void acceptReadOnly(FieldWriter out, Session session) {
         writeResponse(out, session.id(), session.password(), session.timeoutMs(), true, 0);
     }
 
     private void writeResponse(
-            JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int responseFlags) {
-        int start = out.begin();
-        out.int32(PROTOCOL_VERSION);
-        out.int32(itsTimeoutMs);
-        out.int64(id);
-        out.buffer(itsPassword);
+            FieldWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int responseFlags) {
+        int start = out.beginFrame();
+        out.writeInt(PROTOCOL_VERSION);
+        out.writeInt(itsTimeoutMs);
+        out.writeLong(id);
+        out.writeBuffer(itsPassword);
         if (hasReadOnlyFlag) {
-            out.bool(readOnly);
+            out.writeBool(readOnly);
         }
         if (extended) {
-            out.int32(ProtocolExtension.MAGIC);
-            out.int32(ProtocolExtension.VERSION);
-            out.int32(responseFlags);
+            out.writeInt(ProtocolExtension.MAGIC);
+            out.writeInt(ProtocolExtension.VERSION);
+            out.writeInt(responseFlags);
         }
-        out.end(start);
+        out.endFrame(start);
     }
 
     /** Responds that the session has ended or never belonged to this client, which must create a new one. */
-    public void writeSessionExpired(JuteWriter out) {
+    public void writeSessionExpired(FieldWriter out) {
         writeResponse(out, 0, NO_PASSWORD, 0, false, 0);
     }
 
@@ -110,7 +113,7 @@ public record ConnectFrame(
      * Responds that the client has seen transactions that this server lacks. Returns false if the client would not
      * understand this, in which case it gets no response, as with ZooKeeper.
      */
-    public boolean writeServerBehind(JuteWriter out) {
+    public boolean writeServerBehind(FieldWriter out) {
         if (extended) {
             writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.BEHIND);
         }
@@ -121,7 +124,7 @@ public record ConnectFrame(
      * Responds that another server is the leader, leaving any session unchanged. Only for a client that {@link
      * #prefersLeader}.
      */
-    public void writeNotLeader(JuteWriter out) {
+    public void writeNotLeader(FieldWriter out) {
         writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.LEADER_ELSEWHERE);
     }
 }

@@ -1,5 +1,7 @@
 package io.latchkey.server.zk.codec;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.Set;
@@ -74,26 +76,26 @@ public final class FrameParser {
     }
 
     /**
-     * Points {@code reader} at the next frame, which stays valid until the next call to this parser.
+     * Returns the next frame, which stays valid until the next call to this parser.
      *
-     * @return false if no complete frame is available
-     * @throws MalformedRequestException if the length is invalid, which is checked before allocating
+     * @return null if no complete frame is available
+     * @throws MalformedFrameException if the length is invalid, which is checked before allocating
      */
-    public boolean next(JuteReader reader) {
+    public @Nullable FieldReader next() {
         ByteBuf in = held;
         if (in == null || in.readableBytes() < Integer.BYTES) {
-            return false;
+            return null;
         }
         int length = in.getInt(in.readerIndex());
         if (length < 0 || length > frameBytesMax) {
-            throw new MalformedRequestException(describeInvalidLength(length));
+            throw new MalformedFrameException(describeInvalidLength(length));
         }
         if (in.readableBytes() - Integer.BYTES < length) {
-            return false;
+            return null;
         }
-        reader.reset(in, in.readerIndex() + Integer.BYTES, length);
+        FieldReader frame = new FieldReader(in.nioBuffer(in.readerIndex() + Integer.BYTES, length));
         in.skipBytes(Integer.BYTES + length);
-        return true;
+        return frame;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.latchkey.server.zk.codec;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
@@ -24,113 +25,113 @@ public final class ReplyCodec {
     private static final int MULTI_END = -1;
     private static final int ERROR_RESULT = -1;
 
-    private final JuteWriter out;
+    private final FieldWriter out;
 
-    public ReplyCodec(JuteWriter out) {
+    public ReplyCodec(FieldWriter out) {
         this.out = out;
     }
 
     private int begin(int xid, long zxid) {
-        int start = out.begin();
-        out.int32(xid);
-        out.int64(zxid);
-        out.int32(0);
+        int start = out.beginFrame();
+        out.writeInt(xid);
+        out.writeLong(zxid);
+        out.writeInt(0);
         return start;
     }
 
     /** Writes a header-only response, for requests that return nothing and for failures. */
     public void header(int xid, long zxid, ErrorCode err) {
-        int start = out.begin();
-        out.int32(xid);
-        out.int64(zxid);
-        out.int32(err.code());
-        out.end(start);
+        int start = out.beginFrame();
+        out.writeInt(xid);
+        out.writeLong(zxid);
+        out.writeInt(err.code());
+        out.endFrame(start);
     }
 
     /** Writes a SASL step. Clients read the body even if there is an error. */
     public void sasl(int xid, ErrorCode err, byte @Nullable [] token) {
-        int start = out.begin();
-        out.int32(xid);
-        out.int64(0);
-        out.int32(err.code());
-        out.buffer(token);
-        out.end(start);
+        int start = out.beginFrame();
+        out.writeInt(xid);
+        out.writeLong(0);
+        out.writeInt(err.code());
+        out.writeBuffer(token);
+        out.endFrame(start);
     }
 
     public void event(long zxid, EventType type, String path) {
         int start = begin(Xid.EVENT, zxid);
-        out.int32(type.code());
-        out.int32(SYNC_CONNECTED);
-        out.string(path);
-        out.end(start);
+        out.writeInt(type.code());
+        out.writeInt(SYNC_CONNECTED);
+        out.writeString(path);
+        out.endFrame(start);
     }
 
     /** Writes {@link ProtocolExtension#STOPPING_EVENT}. */
     public void stopping() {
         int start = begin(Xid.EVENT, 0);
-        out.int32(ProtocolExtension.STOPPING_EVENT);
-        out.int32(SYNC_CONNECTED);
-        out.string("/");
-        out.end(start);
+        out.writeInt(ProtocolExtension.STOPPING_EVENT);
+        out.writeInt(SYNC_CONNECTED);
+        out.writeString("/");
+        out.endFrame(start);
     }
 
     public void stat(int xid, long zxid, Stat stat) {
         int start = begin(xid, zxid);
-        out.stat(stat);
-        out.end(start);
+        writeStat(stat);
+        out.endFrame(start);
     }
 
     public void data(int xid, long zxid, byte @Nullable [] data, Stat stat) {
         int start = begin(xid, zxid);
-        out.buffer(data);
-        out.stat(stat);
-        out.end(start);
+        out.writeBuffer(data);
+        writeStat(stat);
+        out.endFrame(start);
     }
 
     public void acl(int xid, long zxid, List<Acl> acl, Stat stat) {
         int start = begin(xid, zxid);
-        out.acl(acl);
-        out.stat(stat);
-        out.end(start);
+        AclCodec.write(out, acl);
+        writeStat(stat);
+        out.endFrame(start);
     }
 
     /** @param stat null for requests whose response has no Stat */
     public void children(int xid, long zxid, Collection<String> names, @Nullable Stat stat) {
         int start = begin(xid, zxid);
-        out.strings(names);
+        out.writeStrings(names);
         if (stat != null) {
-            out.stat(stat);
+            writeStat(stat);
         }
-        out.end(start);
+        out.endFrame(start);
     }
 
     public void path(int xid, long zxid, String path) {
         int start = begin(xid, zxid);
-        out.string(path);
-        out.end(start);
+        out.writeString(path);
+        out.endFrame(start);
     }
 
     public void count(int xid, long zxid, int count) {
         int start = begin(xid, zxid);
-        out.int32(count);
-        out.end(start);
+        out.writeInt(count);
+        out.endFrame(start);
     }
 
     public void whoAmI(int xid, long zxid, List<Id> ids) {
         int start = begin(xid, zxid);
-        out.int32(ids.size());
+        out.writeInt(ids.size());
         for (Id id : ids) {
-            out.string(id.scheme());
-            out.string(id.id());
+            out.writeString(id.scheme());
+            out.writeString(id.id());
         }
-        out.end(start);
+        out.endFrame(start);
     }
 
     /** Reports a change to a queue entry since the last response about it. */
     public void entry(long zxid, LockEntry entry) {
         int start = begin(Xid.ENTRY, zxid);
         entryBody(entry);
-        out.end(start);
+        out.endFrame(start);
     }
 
     /**
@@ -140,25 +141,25 @@ public final class ReplyCodec {
      */
     public void pushFragment(long zxid, int id, int flags, int offset, byte[] range, @Nullable String cursor) {
         int start = begin(Xid.PUSH, zxid);
-        out.int32(id);
-        out.int32(flags | ProtocolExtension.FRAGMENT);
-        out.int32(offset);
-        out.buffer(range);
-        out.buffer(cursor == null ? null : cursor.getBytes(StandardCharsets.UTF_8));
-        out.end(start);
+        out.writeInt(id);
+        out.writeInt(flags | ProtocolExtension.FRAGMENT);
+        out.writeInt(offset);
+        out.writeBuffer(range);
+        out.writeBuffer(cursor == null ? null : cursor.getBytes(StandardCharsets.UTF_8));
+        out.endFrame(start);
     }
 
     public void entries(int xid, long zxid, List<LockEntry> entries) {
         int start = begin(xid, zxid);
-        out.int32(entries.size());
+        out.writeInt(entries.size());
         entries.forEach(this::entryBody);
-        out.end(start);
+        out.endFrame(start);
     }
 
     private void entryBody(LockEntry entry) {
-        out.string(entry.path());
-        out.int64(entry.czxid());
-        out.int32(entry.state().code());
+        out.writeString(entry.path());
+        out.writeLong(entry.czxid());
+        out.writeInt(entry.state().code());
     }
 
     /** Writes the response to a single ordered request or a multi. */
@@ -169,14 +170,14 @@ public final class ReplyCodec {
             case Result.Created created -> {
                 int start = begin(xid, zxid);
                 created(request.op(), created);
-                out.end(start);
+                out.endFrame(start);
             }
             case Result.Updated(Stat stat) -> stat(xid, zxid, stat);
             case Result.Multi(List<Result> results)
             when request instanceof ClientRequest.Update update -> {
                 int start = begin(xid, zxid);
                 multi(update.ops(), results);
-                out.end(start);
+                out.endFrame(start);
             }
             case Result.Multi _, Result.Done _, Result.Attached _ -> header(xid, zxid, ErrorCode.OK);
         }
@@ -188,9 +189,9 @@ public final class ReplyCodec {
     }
 
     private void created(OpCode op, Result.Created result) {
-        out.string(result.path());
+        out.writeString(result.path());
         if (op != OpCode.CREATE) {
-            out.stat(result.stat());
+            writeStat(result.stat());
         }
     }
 
@@ -204,7 +205,7 @@ public final class ReplyCodec {
                 }
                 case Result.Updated(Stat stat) -> {
                     multiHeader(ops.get(i));
-                    out.stat(stat);
+                    writeStat(stat);
                 }
                 case Result.Multi _, Result.Done _, Result.Attached _ -> multiHeader(ops.get(i));
             }
@@ -219,28 +220,42 @@ public final class ReplyCodec {
 
     /** Returns the size of the response so far. */
     public int multiBytes(int start) {
-        return out.bytesSince(start);
+        return out.size() - start;
     }
 
     public void endMulti(int start) {
         multiEnd();
-        out.end(start);
+        out.endFrame(start);
     }
 
     public void multiData(byte @Nullable [] data, Stat stat) {
         multiHeader(OpCode.GET_DATA);
-        out.buffer(data);
-        out.stat(stat);
+        out.writeBuffer(data);
+        writeStat(stat);
     }
 
     public void multiChildren(Collection<String> names) {
         multiHeader(OpCode.GET_CHILDREN);
-        out.strings(names);
+        out.writeStrings(names);
     }
 
     public void multiError(ErrorCode reason) {
         multiHeader(ERROR_RESULT, false, reason.code());
-        out.int32(reason.code());
+        out.writeInt(reason.code());
+    }
+
+    private void writeStat(Stat stat) {
+        out.writeLong(stat.czxid());
+        out.writeLong(stat.mzxid());
+        out.writeLong(stat.ctime());
+        out.writeLong(stat.mtime());
+        out.writeInt(stat.version());
+        out.writeInt(stat.cversion());
+        out.writeInt(stat.aversion());
+        out.writeLong(stat.ephemeralOwner());
+        out.writeInt(stat.dataLength());
+        out.writeInt(stat.numChildren());
+        out.writeLong(stat.pzxid());
     }
 
     private void multiHeader(OpCode op) {
@@ -252,8 +267,8 @@ public final class ReplyCodec {
     }
 
     private void multiHeader(int type, boolean done, int err) {
-        out.int32(type);
-        out.bool(done);
-        out.int32(err);
+        out.writeInt(type);
+        out.writeBool(done);
+        out.writeInt(err);
     }
 }

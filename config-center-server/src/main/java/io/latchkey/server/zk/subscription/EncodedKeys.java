@@ -1,12 +1,9 @@
 package io.latchkey.server.zk.subscription;
 
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
-import io.latchkey.server.zk.codec.JuteWriter;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +15,13 @@ final class EncodedKeys {
     /** A constant, so that each change set is encoded once. */
     static final Function<ChangeSet, EncodedKeys> ENCODED = EncodedKeys::encode;
 
-    private static final int START_BYTES = 256;
-
-    private final ByteBuf bytes = Unpooled.buffer(START_BYTES);
-    private final JuteWriter out = new JuteWriter(bytes);
+    private final ArrayFieldWriter out = new ArrayFieldWriter();
     private final List<byte[]> segments = new ArrayList<>(1);
     private int segmentBytes;
     private int count;
 
     EncodedKeys() {
-        out.int32(0); // Replaced by the count.
+        out.writeInt(0); // Replaced by the count.
     }
 
     private static EncodedKeys encode(ChangeSet changes) {
@@ -43,13 +37,13 @@ final class EncodedKeys {
     /** @param value null if the key was deleted */
     void add(String key, int version, long zxid, byte @Nullable [] value) {
         count++;
-        out.string(key);
-        out.int32(version);
-        out.int64(zxid);
+        out.writeString(key);
+        out.writeInt(version);
+        out.writeLong(zxid);
         if (value == null || value.length <= BufferCharge.SMALL_BYTES) {
-            out.buffer(value);
+            out.writeBuffer(value);
         } else {
-            out.int32(value.length);
+            out.writeInt(value.length);
             endSegment();
             segments.add(value);
             segmentBytes += value.length;
@@ -57,15 +51,14 @@ final class EncodedKeys {
     }
 
     private void endSegment() {
-        if (bytes.isReadable()) {
-            segments.add(ByteBufUtil.getBytes(bytes));
-            segmentBytes += bytes.readableBytes();
-            bytes.clear();
+        if (out.size() > 0) {
+            segmentBytes += out.size();
+            segments.add(out.take());
         }
     }
 
     int size() {
-        return segmentBytes + bytes.readableBytes();
+        return segmentBytes + out.size();
     }
 
     /** Returns the count followed by the entries. Large values are not copied, so that slow clients share them. */

@@ -1,6 +1,8 @@
 package io.latchkey.server.zk.codec;
 
 import io.latchkey.client.internal.session.ClientFrames;
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.zab.codec.CodecFuzzTargets;
 import io.latchkey.zab.codec.SubmissionFormat;
 import io.latchkey.zab.codec.TxnFormat;
@@ -29,22 +31,20 @@ public final class ClientFrameFuzzTarget {
                 new FuzzTarget(List.of(ClientFrames.connection()), ClientFrameFuzzTarget::readConnection),
                 new FuzzTarget(
                         ClientFrames.requests(),
-                        input -> input.length >= Integer.BYTES
-                                && readRequest(new JuteReader().reset(Unpooled.wrappedBuffer(input), 0, input.length))),
+                        input -> input.length >= Integer.BYTES && readRequest(new FieldReader(input, 0, input.length))),
                 new FuzzTarget(ClientFrames.responses(), ClientFrames::readResponses));
     }
 
     private static boolean readConnection(byte[] stream) {
         FrameParser parser = new FrameParser(new UnpooledByteBufAllocator(false), FRAME_BYTES_MAX);
-        JuteReader in = new JuteReader();
         boolean connected = false;
         try {
             for (int at = 0; at < stream.length; at += FRAGMENT_BYTES) {
                 parser.add(Unpooled.wrappedBuffer(stream, at, Math.min(FRAGMENT_BYTES, stream.length - at)));
-                while (parser.next(in)) {
+                for (FieldReader in = parser.next(); in != null; in = parser.next()) {
                     if (connected) {
-                        in.int32(); // The xid.
-                        RequestCodec.decode(in.int32(), in, CodecFuzzTargets.SESSION, true);
+                        in.readInt(); // The xid.
+                        RequestCodec.decode(in.readInt(), in, CodecFuzzTargets.SESSION, true);
                     } else {
                         ConnectFrame.decode(in);
                         connected = true;
@@ -53,15 +53,15 @@ public final class ClientFrameFuzzTarget {
                 parser.compact();
             }
             return connected;
-        } catch (MalformedRequestException e) {
+        } catch (MalformedFrameException e) {
             return false;
         } finally {
             parser.release();
         }
     }
 
-    private static boolean readRequest(JuteReader in) {
-        ClientRequest request = RequestCodec.decode(in.int32(), in, CodecFuzzTargets.SESSION, true);
+    private static boolean readRequest(FieldReader in) {
+        ClientRequest request = RequestCodec.decode(in.readInt(), in, CodecFuzzTargets.SESSION, true);
         if (request instanceof ClientRequest.LockRequest lock) {
             lock.isFree(CodecFuzzTargets.TREE);
         }

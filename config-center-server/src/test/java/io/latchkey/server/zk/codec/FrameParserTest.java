@@ -3,6 +3,8 @@ package io.latchkey.server.zk.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.Test;
 class FrameParserTest {
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
     private final FrameParser parser = new FrameParser(allocator, 1_000);
-    private final JuteReader reader = new JuteReader();
 
     private static ByteBuf bytes(ByteBuf from, int length) {
         return from.readBytes(length);
@@ -37,22 +38,22 @@ class FrameParserTest {
         List<Integer> received = new ArrayList<>();
         while (stream.isReadable()) {
             parser.add(bytes(stream, 1 + random.nextInt(Math.min(600, stream.readableBytes()))));
-            while (random.nextInt(8) > 0 && parser.next(reader)) {
-                readFrame(received);
+            while (random.nextInt(8) > 0 && parser.next() instanceof FieldReader frame) {
+                readFrame(frame, received);
             }
             parser.compact();
         }
-        while (parser.next(reader)) {
-            readFrame(received);
+        while (parser.next() instanceof FieldReader frame) {
+            readFrame(frame, received);
         }
         assertThat(received).isEqualTo(sent);
         assertThat(parser.bufferedBytes()).isZero();
     }
 
-    private void readFrame(List<Integer> received) {
+    private void readFrame(FieldReader reader, List<Integer> received) {
         int words = reader.remaining() / 4;
         for (int k = 0; k < words; k++) {
-            assertThat(reader.int32()).isEqualTo(received.size());
+            assertThat(reader.readInt()).isEqualTo(received.size());
         }
         received.add(words);
     }
@@ -63,8 +64,8 @@ class FrameParserTest {
             FrameParser p = new FrameParser(allocator, 1_000);
             long before = allocator.metric().usedHeapMemory();
             p.add(Unpooled.buffer().writeInt(length));
-            assertThatThrownBy(() -> p.next(reader))
-                    .isInstanceOf(MalformedRequestException.class)
+            assertThatThrownBy(p::next)
+                    .isInstanceOf(MalformedFrameException.class)
                     .hasMessageContaining("Len error " + length + ": a request must not exceed 1000 bytes");
             assertThat(allocator.metric().usedHeapMemory()).isEqualTo(before);
         }
@@ -76,7 +77,7 @@ class FrameParserTest {
                 .entrySet()) {
             FrameParser p = new FrameParser(allocator, 1_000);
             p.add(Unpooled.buffer().writeInt(first.getValue()));
-            assertThatThrownBy(() -> p.next(reader)).hasMessageContaining("The client " + first.getKey());
+            assertThatThrownBy(p::next).hasMessageContaining("The client " + first.getKey());
         }
     }
 
@@ -84,7 +85,7 @@ class FrameParserTest {
     void incomplete_frame_does_not_allocate_its_declared_length() {
         long before = allocator.metric().usedHeapMemory();
         parser.add(Unpooled.buffer().writeInt(1_000).writeByte(1));
-        assertThat(parser.next(reader)).isFalse();
+        assertThat(parser.next()).isNull();
         parser.compact();
 
         assertThat(allocator.metric().usedHeapMemory() - before).isLessThan(64);

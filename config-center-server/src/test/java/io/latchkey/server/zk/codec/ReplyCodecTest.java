@@ -47,7 +47,7 @@ class ReplyCodecTest {
 
     private static byte[] written(Consumer<ReplyCodec> write) {
         ByteBuf out = Unpooled.buffer();
-        write.accept(new ReplyCodec(new JuteWriter(out)));
+        write.accept(new ReplyCodec(new ByteBufFieldWriter(out)));
         byte[] bytes = new byte[out.readableBytes()];
         out.readBytes(bytes);
         return bytes;
@@ -155,7 +155,8 @@ class ReplyCodecTest {
         byte[] password = new byte[16];
         random.nextBytes(password);
         ByteBuf out = Unpooled.buffer();
-        new ConnectFrame(0, 9, 0, new byte[16], true, false, false, 0).accept(new JuteWriter(out), 5, password, 4_000);
+        new ConnectFrame(0, 9, 0, new byte[16], true, false, false, 0)
+                .accept(new ByteBufFieldWriter(out), 5, password, 4_000);
         byte[] bytes = new byte[out.readableBytes()];
         out.readBytes(bytes);
 

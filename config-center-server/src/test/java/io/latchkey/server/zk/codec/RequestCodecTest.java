@@ -3,6 +3,7 @@ package io.latchkey.server.zk.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.zk.watch.WatchMode;
 import io.latchkey.server.zk.watch.WatchSelection;
@@ -56,7 +57,7 @@ class RequestCodecTest {
 
     private static ClientRequest decode(int type, byte[] body) {
         ByteBuf buf = Unpooled.wrappedBuffer(body);
-        return RequestCodec.decode(type, new JuteReader().reset(buf, 0, body.length), SESSION, true);
+        return RequestCodec.decode(type, new FieldReader(buf.nioBuffer(0, body.length)), SESSION, true);
     }
 
     private static ClientRequest decode(OpCode op, Record record) {

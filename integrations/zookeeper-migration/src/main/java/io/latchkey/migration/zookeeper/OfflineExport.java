@@ -1,9 +1,12 @@
 package io.latchkey.migration.zookeeper;
 
+import io.latchkey.protocol.ArrayFieldWriter;
+import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.backup.DirectoryOwner;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.server.backup.ProgressListener;
+import io.latchkey.server.zk.codec.AclCodec;
 import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.FilePermissions;
 import io.latchkey.zab.tree.Acl;
@@ -15,12 +18,10 @@ import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.TimeToLive;
 import io.latchkey.zab.tree.ZNode;
 import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,8 @@ public record OfflineExport(ProgressListener progress) {
     /** Writes a tree as a ZooKeeper snapshot, in the format used since version 3.0. Each writer handles one tree. */
     private static final class ZooKeeperSnapshotWriter {
         private static final long DATABASE = -1;
+
+        private static final int BUFFER_BYTES = 1 << 16;
         private static final long TTL_KIND = 0xffL << 56;
 
         /** Latchkey's internal znodes, which ZooKeeper does not need. */
@@ -131,52 +134,57 @@ public record OfflineExport(ProgressListener progress) {
         }
 
         void write(OutputStream to) throws IOException {
-            JuteFileWriter out = new JuteFileWriter(to);
-            out.int32(ZooKeeperSnapshot.MAGIC);
-            out.int32(ZooKeeperSnapshot.VERSION);
-            out.int64(DATABASE);
-            out.int32(tree.sessions().size());
+            CheckedOutputStream file =
+                    new CheckedOutputStream(new BufferedOutputStream(to, BUFFER_BYTES), new Adler32());
+            ArrayFieldWriter out = new ArrayFieldWriter();
+            out.writeInt(ZooKeeperSnapshot.MAGIC);
+            out.writeInt(ZooKeeperSnapshot.VERSION);
+            out.writeLong(DATABASE);
+            out.writeInt(tree.sessions().size());
             for (Session session : tree.sessions()) {
-                out.int64(session.id());
-                out.int32(session.timeoutMs());
+                out.writeLong(session.id());
+                out.writeInt(session.timeoutMs());
             }
             acls.put(Acl.OPEN, ZooKeeperSnapshot.OPEN_ACL);
             walk((path, node) -> acls.putIfAbsent(MinHold.without(TimeToLive.without(node.acl())), (long) acls.size()));
-            out.int32(acls.size() - 1);
+            out.writeInt(acls.size() - 1);
             for (Map.Entry<List<Acl>, Long> acl : acls.entrySet()) {
                 if (acl.getValue() != ZooKeeperSnapshot.OPEN_ACL) {
-                    out.int64(acl.getValue());
-                    out.acl(acl.getKey());
+                    out.writeLong(acl.getValue());
+                    AclCodec.write(out, acl.getKey());
                 }
             }
             walk((path, node) -> {
                 write(out, path, node);
+                file.write(out.take());
                 progress.reportCount("wrote", ++nodes);
             });
-            out.string(ZooKeeperSnapshot.END);
-            out.int64(out.checksum());
-            out.string(ZooKeeperSnapshot.END);
-            out.flush();
+            out.writeString(ZooKeeperSnapshot.END);
+            file.write(out.take());
+            out.writeLong(file.getChecksum().getValue());
+            out.writeString(ZooKeeperSnapshot.END);
+            file.write(out.take());
+            file.flush();
         }
 
-        private void write(JuteFileWriter out, String path, ZNode node) throws IOException {
+        private void write(FieldWriter out, String path, ZNode node) {
             long ttl = TimeToLive.of(node.acl());
             ttlNodes += ttl > 0 ? 1 : 0;
-            out.string(path.equals(ZPath.ROOT) ? "" : path);
-            out.buffer(path.equals(MEMBERS) ? NO_BYTES : node.data());
-            out.int64(Objects.requireNonNull(acls.get(MinHold.without(TimeToLive.without(node.acl())))));
-            out.int64(node.czxid());
-            out.int64(node.mzxid());
-            out.int64(node.ctime());
-            out.int64(node.mtime());
-            out.int32(node.version());
-            out.int32((int) node.createCount());
-            out.int32(node.aversion());
-            out.int64(
+            out.writeString(path.equals(ZPath.ROOT) ? "" : path);
+            out.writeBuffer(path.equals(MEMBERS) ? NO_BYTES : node.data());
+            out.writeLong(Objects.requireNonNull(acls.get(MinHold.without(TimeToLive.without(node.acl())))));
+            out.writeLong(node.czxid());
+            out.writeLong(node.mzxid());
+            out.writeLong(node.ctime());
+            out.writeLong(node.mtime());
+            out.writeInt(node.version());
+            out.writeInt((int) node.createCount());
+            out.writeInt(node.aversion());
+            out.writeLong(
                     ttl > 0
                             ? TTL_KIND | ttl
                             : node.kind() == NodeKind.CONTAINER ? ZooKeeperNode.CONTAINER : node.owner());
-            out.int64(node.pzxid());
+            out.writeLong(node.pzxid());
         }
 
         private interface Visitor {
@@ -202,59 +210,6 @@ public record OfflineExport(ProgressListener progress) {
                         }
                     }
                 }
-            }
-        }
-
-        /** Writes fields in ZooKeeper's file format and checksums everything written. */
-        private static final class JuteFileWriter {
-            private static final int BUFFER_BYTES = 1 << 16;
-
-            private final CheckedOutputStream summed;
-            private final DataOutputStream out;
-
-            JuteFileWriter(OutputStream out) {
-                this.summed = new CheckedOutputStream(out, new Adler32());
-                this.out = new DataOutputStream(new BufferedOutputStream(summed, BUFFER_BYTES));
-            }
-
-            void int32(int value) throws IOException {
-                out.writeInt(value);
-            }
-
-            void int64(long value) throws IOException {
-                out.writeLong(value);
-            }
-
-            void buffer(byte @Nullable [] bytes) throws IOException {
-                if (bytes == null) {
-                    out.writeInt(-1);
-                } else {
-                    out.writeInt(bytes.length);
-                    out.write(bytes);
-                }
-            }
-
-            void string(String text) throws IOException {
-                buffer(text.getBytes(StandardCharsets.UTF_8));
-            }
-
-            void acl(List<Acl> acl) throws IOException {
-                out.writeInt(acl.size());
-                for (Acl entry : acl) {
-                    out.writeInt(entry.perms());
-                    string(entry.id().scheme());
-                    string(entry.id().id());
-                }
-            }
-
-            /** Returns the Adler-32 of everything written. */
-            long checksum() throws IOException {
-                out.flush();
-                return summed.getChecksum().getValue();
-            }
-
-            void flush() throws IOException {
-                out.flush();
             }
         }
     }

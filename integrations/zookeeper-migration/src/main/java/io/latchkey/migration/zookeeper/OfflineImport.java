@@ -1,10 +1,13 @@
 package io.latchkey.migration.zookeeper;
 
+import io.latchkey.protocol.FieldReader;
+import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.ProgressListener;
 import io.latchkey.server.backup.RestoreEpoch;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.WallClock;
+import io.latchkey.server.zk.codec.AclCodec;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
@@ -13,6 +16,8 @@ import io.latchkey.zab.tree.RestoreMarker;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,7 +119,7 @@ public final class OfflineImport {
         for (ZooKeeperFiles.ZxidFile log : logsAfter(files, snapshot)) {
             progress.report("replaying " + log.file());
             try (InputStream stream = Files.newInputStream(log.file())) {
-                ZooKeeperLog txns = new ZooKeeperLog(log, new JuteFileReader(stream));
+                ZooKeeperLog txns = new ZooKeeperLog(log, new StreamFieldReader(stream));
                 for (byte[] txn = txns.first(); txn != null; txn = txns.next()) {
                     long zxid = TxnReplay.zxid(txn);
                     if (zxid > snapshot) {
@@ -124,6 +129,8 @@ public final class OfflineImport {
                         count++;
                     }
                 }
+            } catch (MalformedFrameException e) {
+                throw new CorruptFileException(log.file() + " has a malformed transaction: " + e.getMessage());
             }
         }
         progress.report(String.format("replayed %,d transactions, up to 0x%x", count, last));
@@ -201,19 +208,20 @@ public final class OfflineImport {
      * One log file: a header, then transactions, each preceded by a checksum and followed by {@code B}, then zeros from
      * preallocation.
      */
-    private record ZooKeeperLog(ZooKeeperFiles.ZxidFile log, JuteFileReader in) {
+    private record ZooKeeperLog(ZooKeeperFiles.ZxidFile log, StreamFieldReader in) {
         private static final int MAGIC = 0x5a4b_4c47; // "ZKLG"
         private static final int WHOLE = 'B';
 
         /** Returns the first transaction, or null if there is none. */
         byte @Nullable [] first() throws IOException {
             try {
-                if (in.int32() != MAGIC) {
+                if (in.readInt() != MAGIC) {
                     throw new CorruptFileException(log.file() + " is not a ZooKeeper transaction log");
                 }
-                in.int32(); // A version, which ZooKeeper does not check.
-                in.int64(); // The database ID.
-            } catch (EOFException e) {
+                in.readInt(); // A version, which ZooKeeper does not check.
+                in.readLong(); // The database ID.
+            } catch (UncheckedIOException e) {
+                requireEndOfFile(e);
                 return null; // ZooKeeper stopped before it wrote anything.
             }
             return next();
@@ -228,9 +236,9 @@ public final class OfflineImport {
         byte @Nullable [] next() throws IOException {
             long start = in.position();
             try {
-                long sum = in.int64();
-                byte[] txn = in.buffer();
-                if (txn == null || txn.length == 0 || in.int8() != WHOLE) {
+                long sum = in.readLong();
+                byte[] txn = in.readBuffer();
+                if (txn == null || txn.length == 0 || in.readByte() != WHOLE) {
                     return null;
                 }
                 Adler32 actual = new Adler32();
@@ -241,8 +249,15 @@ public final class OfflineImport {
                             + " ZooKeeper server");
                 }
                 return txn;
-            } catch (EOFException e) {
+            } catch (UncheckedIOException e) {
+                requireEndOfFile(e);
                 return null;
+            }
+        }
+
+        private static void requireEndOfFile(UncheckedIOException failure) throws IOException {
+            if (!(failure.getCause() instanceof EOFException)) {
+                throw failure.getCause();
             }
         }
     }
@@ -277,22 +292,22 @@ public final class OfflineImport {
         private record TxnHeader(long session, long zxid, long timeMs) {}
 
         /** Returns the zxid of a transaction. */
-        static long zxid(byte[] txn) throws IOException {
-            JuteFileReader in = new JuteFileReader(txn);
-            in.int64();
-            in.int32();
-            return in.int64();
+        static long zxid(byte[] txn) {
+            FieldReader in = new FieldReader(ByteBuffer.wrap(txn));
+            in.readLong();
+            in.readInt();
+            return in.readLong();
         }
 
         /** @throws CorruptFileException if the transaction type does not exist in ZooKeeper 3.4 to 3.9 */
         void apply(byte[] txn) throws IOException {
-            JuteFileReader in = new JuteFileReader(txn);
-            long session = in.int64();
-            in.int32(); // The client's xid.
-            TxnHeader head = new TxnHeader(session, in.int64(), in.int64());
-            int type = in.int32();
+            FieldReader in = new FieldReader(ByteBuffer.wrap(txn));
+            long session = in.readLong();
+            in.readInt(); // The client's xid.
+            TxnHeader head = new TxnHeader(session, in.readLong(), in.readLong());
+            int type = in.readInt();
             switch (type) {
-                case OPEN_SESSION -> tree.openSession(session, in.int32());
+                case OPEN_SESSION -> tree.openSession(session, in.readInt());
                 case CLOSE_SESSION -> tree.closeSession(session, paths(in), head.zxid);
                 case MULTI -> applyAll(head, in);
                 default -> applyOne(head, type, in);
@@ -300,14 +315,14 @@ public final class OfflineImport {
             tree.seen(head.zxid);
         }
 
-        private void applyAll(TxnHeader head, JuteFileReader in) throws IOException {
-            int count = in.int32();
+        private void applyAll(TxnHeader head, FieldReader in) throws IOException {
+            int count = in.readInt();
             List<Integer> types = new ArrayList<>();
-            List<JuteFileReader> parts = new ArrayList<>();
+            List<FieldReader> parts = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                types.add(in.int32());
-                byte[] part = in.buffer();
-                parts.add(new JuteFileReader(part == null ? new byte[0] : part));
+                types.add(in.readInt());
+                byte[] part = in.readBuffer();
+                parts.add(new FieldReader(ByteBuffer.wrap(part == null ? new byte[0] : part)));
             }
             if (types.contains(ERROR)) {
                 return; // The whole transaction was rejected.
@@ -317,13 +332,13 @@ public final class OfflineImport {
             }
         }
 
-        private void applyOne(TxnHeader head, int type, JuteFileReader in) throws IOException {
+        private void applyOne(TxnHeader head, int type, FieldReader in) throws IOException {
             switch (type) {
                 case CREATE, CREATE_2, CREATE_CONTAINER, CREATE_TTL -> create(head, type, in);
-                case DELETE, DELETE_CONTAINER -> tree.delete(in.string(), head.zxid);
+                case DELETE, DELETE_CONTAINER -> tree.delete(in.readString(), head.zxid);
                 case SET_DATA, RECONFIGURE ->
-                    tree.setData(in.string(), in.buffer(), in.int32(), head.zxid, head.timeMs);
-                case SET_ACL -> tree.setAcl(in.string(), acl(in), in.int32());
+                    tree.setData(in.readString(), in.readBuffer(), in.readInt(), head.zxid, head.timeMs);
+                case SET_ACL -> tree.setAcl(in.readString(), acl(in), in.readInt());
                 case CHECK, ERROR -> {
                     // This type changes nothing.
                 }
@@ -333,38 +348,34 @@ public final class OfflineImport {
             }
         }
 
-        private void create(TxnHeader head, int type, JuteFileReader in) throws IOException {
-            String path = in.string();
-            byte[] data = in.buffer();
+        private void create(TxnHeader head, int type, FieldReader in) {
+            String path = in.readString();
+            byte[] data = in.readBuffer();
             List<Acl> acl = acl(in);
-            boolean ephemeral = (type == CREATE || type == CREATE_2) && in.bool();
+            boolean ephemeral = (type == CREATE || type == CREATE_2) && in.readBool();
             int parentCversion =
-                    in.remaining() < Integer.BYTES ? -1 : in.int32(); // Versions before 3.4 do not write this field.
+                    in.remaining() < Integer.BYTES ? -1 : in.readInt(); // Versions before 3.4 do not write this field.
             long owner = type == CREATE_CONTAINER
                     ? ZooKeeperNode.CONTAINER
-                    : type == CREATE_TTL ? TTL_KIND | in.int64() : ephemeral ? head.session : 0;
+                    : type == CREATE_TTL ? TTL_KIND | in.readLong() : ephemeral ? head.session : 0;
             tree.create(path, ZooKeeperNode.created(data, acl, owner, head.zxid, head.timeMs), parentCversion);
         }
 
         /** Interns the ACL, because many znodes share the same one. */
-        private List<Acl> acl(JuteFileReader in) throws IOException {
-            List<Acl> acl = in.acl();
+        private List<Acl> acl(FieldReader in) {
+            List<Acl> acl = AclCodec.read(in);
             List<Acl> known = acl.equals(Acl.OPEN) ? Acl.OPEN : acls.putIfAbsent(acl, acl);
             return known == null ? acl : known;
         }
 
         /** Versions before 3.6 do not write these paths. A digest, which has no paths, may appear instead. */
-        private static List<String> paths(JuteFileReader in) throws IOException {
-            List<String> paths = new ArrayList<>();
-            int count = in.remaining() < Integer.BYTES ? 0 : in.int32();
-            for (int i = 0; i < count; i++) {
-                int length = in.remaining() < Integer.BYTES ? -1 : in.int32();
-                if (length <= 0 || length > in.remaining()) {
-                    return List.of();
-                }
-                paths.add(in.string(length));
+        private static List<String> paths(FieldReader in) {
+            try {
+                List<String> paths = in.readStrings();
+                return paths.contains("") ? List.of() : paths;
+            } catch (MalformedFrameException e) {
+                return List.of();
             }
-            return paths;
         }
     }
 }

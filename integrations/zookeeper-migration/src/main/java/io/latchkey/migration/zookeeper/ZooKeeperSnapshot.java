@@ -1,6 +1,7 @@
 package io.latchkey.migration.zookeeper;
 
 import io.latchkey.server.backup.ProgressListener;
+import io.latchkey.server.zk.codec.AclCodec;
 import io.latchkey.zab.tree.Acl;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,12 +12,14 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -34,11 +37,11 @@ final class ZooKeeperSnapshot {
     /** The path that marks the end of the znodes. */
     static final String END = "/";
 
-    private final JuteFileReader in;
+    private final StreamFieldReader in;
     private final ProgressListener progress;
     private final Map<Long, List<Acl>> acls = new HashMap<>();
 
-    private ZooKeeperSnapshot(JuteFileReader in, ProgressListener progress) {
+    private ZooKeeperSnapshot(StreamFieldReader in, ProgressListener progress) {
         this.in = in;
         this.progress = progress;
         acls.put(OPEN_ACL, Acl.OPEN);
@@ -47,13 +50,22 @@ final class ZooKeeperSnapshot {
     /** @throws CorruptFileException if the file is truncated or corrupt */
     static ZooKeeperTree read(ZooKeeperFiles.ZxidFile snapshot, ProgressListener progress) throws IOException {
         try (InputStream stream = open(snapshot.file())) {
-            return new ZooKeeperSnapshot(new JuteFileReader(stream), progress).read(snapshot.zxid());
-        } catch (EOFException e) {
-            throw new CorruptFileException(
-                    "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");
-        } catch (ZipException e) {
-            throw new CorruptFileException("cannot decompress the file: " + e.getMessage());
+            return new ZooKeeperSnapshot(new StreamFieldReader(stream), progress).read(snapshot.zxid());
+        } catch (UncheckedIOException e) {
+            throw explain(Objects.requireNonNull(e.getCause()));
+        } catch (IOException e) {
+            throw explain(e);
         }
+    }
+
+    private static IOException explain(IOException failure) {
+        return switch (failure) {
+            case EOFException _ ->
+                new CorruptFileException(
+                        "the file is truncated; ZooKeeper stopped while writing it, or the copy is incomplete");
+            case ZipException e -> new CorruptFileException("cannot decompress the file: " + e.getMessage());
+            case IOException e -> e;
+        };
     }
 
     private static InputStream open(Path file) throws IOException {
@@ -70,38 +82,38 @@ final class ZooKeeperSnapshot {
     }
 
     private ZooKeeperTree read(long zxid) throws IOException {
-        if (in.int32() != MAGIC) {
+        if (in.readInt() != MAGIC) {
             throw new CorruptFileException("the file is not a ZooKeeper snapshot");
         }
-        int version = in.int32();
+        int version = in.readInt();
         if (version != VERSION) {
             throw new CorruptFileException(
                     "unsupported snapshot format " + version + "; only format " + VERSION + " is supported");
         }
-        in.int64(); // The database ID, which is constant.
+        in.readLong(); // The database ID, which is constant.
         Map<Long, Integer> sessions = new HashMap<>();
-        for (int left = in.int32(); left > 0; left--) {
-            sessions.put(in.int64(), in.int32());
+        for (int left = in.readInt(); left > 0; left--) {
+            sessions.put(in.readLong(), in.readInt());
         }
-        for (int left = in.int32(); left > 0; left--) {
-            acls.put(in.int64(), in.acl());
+        for (int left = in.readInt(); left > 0; left--) {
+            acls.put(in.readLong(), AclCodec.read(in));
         }
         ZooKeeperTree tree = readNodes(zxid);
         sessions.forEach(tree::openSession);
         long sum = in.checksum();
-        if (in.int64() != sum) {
+        if (in.readLong() != sum) {
             throw new CorruptFileException("checksum mismatch");
         }
         return tree;
     }
 
     private ZooKeeperTree readNodes(long zxid) throws IOException {
-        String path = in.string();
+        String path = in.readString();
         if (!path.isEmpty()) {
             throw new CorruptFileException("the first znode must be the root, but is " + path);
         }
         ZooKeeperTree tree = new ZooKeeperTree(readNode(), zxid);
-        for (path = in.string(); !path.equals(END); path = in.string()) {
+        for (path = in.readString(); !path.equals(END); path = in.readString()) {
             if (path.isEmpty() || !tree.restore(path, readNode())) {
                 throw new CorruptFileException("the parent of znode " + path + " is missing");
             }
@@ -110,18 +122,18 @@ final class ZooKeeperSnapshot {
         return tree;
     }
 
-    private ZooKeeperNode readNode() throws IOException {
-        byte[] data = in.buffer();
-        ZooKeeperNode node = new ZooKeeperNode(data, acls.get(in.int64()));
-        node.czxid = in.int64();
-        node.mzxid = in.int64();
-        node.ctime = in.int64();
-        node.mtime = in.int64();
-        node.version = in.int32();
-        node.cversion = in.int32();
-        node.aversion = in.int32();
-        node.owner = in.int64();
-        node.pzxid = in.int64();
+    private ZooKeeperNode readNode() {
+        byte[] data = in.readBuffer();
+        ZooKeeperNode node = new ZooKeeperNode(data, acls.get(in.readLong()));
+        node.czxid = in.readLong();
+        node.mzxid = in.readLong();
+        node.ctime = in.readLong();
+        node.mtime = in.readLong();
+        node.version = in.readInt();
+        node.cversion = in.readInt();
+        node.aversion = in.readInt();
+        node.owner = in.readLong();
+        node.pzxid = in.readLong();
         return node;
     }
 

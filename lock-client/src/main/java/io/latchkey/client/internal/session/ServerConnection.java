@@ -4,9 +4,9 @@ import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.session.Loop;
 import io.latchkey.client.session.MonotonicClock;
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.FieldReader;
-import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
@@ -73,7 +73,7 @@ final class ServerConnection {
     private final Listener listener;
     private final FrameSplitter splitter = new FrameSplitter(this::onFrame);
     private final PushAssembler pushes = new PushAssembler(this::sendReceipt);
-    private final FieldWriter out = new FieldWriter();
+    private final ArrayFieldWriter out = new ArrayFieldWriter();
     private final Deque<PendingRequest<?>> inFlight = new ArrayDeque<>();
     private final SessionWatches watches;
     /** The requests that this read-only or stopping server has rejected, and that the next server will receive. */

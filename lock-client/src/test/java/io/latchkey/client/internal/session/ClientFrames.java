@@ -1,7 +1,7 @@
 package io.latchkey.client.internal.session;
 
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.protocol.DeliveryRemark;
-import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
@@ -61,7 +61,7 @@ public final class ClientFrames {
     public static List<byte[]> requests() {
         return REQUESTS.stream()
                 .map(request -> {
-                    FieldWriter out = new FieldWriter();
+                    ArrayFieldWriter out = new ArrayFieldWriter();
                     out.writeInt(request.op().type());
                     request.write(out, CHROOT);
                     return out.take();
@@ -71,7 +71,7 @@ public final class ClientFrames {
 
     /** Returns the first bytes that a client sends on a connection: its handshake and a request. */
     public static byte[] connection() {
-        FieldWriter out = new FieldWriter();
+        ArrayFieldWriter out = new ArrayFieldWriter();
         HandshakeReply.writeRequest(out, 1, 10_000, 0, new byte[0], RequestedFeatures.LEADER);
         int frame = out.beginFrame();
         out.writeInt(Xid.PING);

@@ -3,6 +3,7 @@ package io.latchkey.client.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.net.Network;
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.OpCode;
@@ -242,7 +243,7 @@ final class ScriptedNetwork implements Network {
         }
 
         private void send(int[] fields, Consumer<FieldWriter> header) {
-            FieldWriter out = new FieldWriter();
+            ArrayFieldWriter out = new ArrayFieldWriter();
             int frame = out.beginFrame();
             header.accept(out);
             IntStream.of(fields).forEach(out::writeInt);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.ConnectString.HostPort;
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.protocol.FieldReader;
-import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ class SessionComponentsTest {
 
     @Test
     void frames_are_reassembled_from_arbitrary_fragments() {
-        FieldWriter writer = new FieldWriter();
+        ArrayFieldWriter writer = new ArrayFieldWriter();
         for (int i = 0; i < 20; i++) {
             int frame = writer.beginFrame();
             writer.writeInt(i);

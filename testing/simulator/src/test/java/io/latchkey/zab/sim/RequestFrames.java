@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.protocol.ArrayFieldWriter;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.OpCode;
@@ -18,7 +19,7 @@ final class RequestFrames {
     private RequestFrames() {}
 
     static byte[] connect(long seenZxid, int timeoutMs, long session, byte[] password) {
-        FieldWriter out = new FieldWriter();
+        ArrayFieldWriter out = new ArrayFieldWriter();
         int start = out.beginFrame();
         out.writeInt(0); // Protocol version.
         out.writeLong(seenZxid);
@@ -31,7 +32,7 @@ final class RequestFrames {
     }
 
     static byte[] frame(int xid, OpCode type, Consumer<FieldWriter> body) {
-        FieldWriter out = new FieldWriter();
+        ArrayFieldWriter out = new ArrayFieldWriter();
         int start = out.beginFrame();
         out.writeInt(xid);
         out.writeInt(type.type());
