@@ -3,8 +3,10 @@ package io.latchkey.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
@@ -36,7 +38,7 @@ class CertificateFileTest {
     }
 
     private static CertificateFile text(String text) {
-        return new CertificateFile("some.pem", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        return new CertificateFile("some.pem", text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the subjects of the certificate chain that the server would present, in order. */
@@ -101,6 +103,30 @@ class CertificateFileTest {
     void pkcs12_is_read() throws Exception {
         assertThat(chainSubjects(file("rsa.p12").identity(null, PASSWORD)))
                 .containsExactly("CN=localhost", "CN=Sample Issuing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JKS", "JCEKS"})
+    void java_keystore_is_read(String type) throws Exception {
+        KeyStore source = file("rsa.crt").identity(file("rsa.key"), PASSWORD);
+        char[] secret = PASSWORD.toCharArray();
+        KeyStore store = KeyStore.getInstance(type);
+        store.load(null, null);
+        store.setKeyEntry("key", source.getKey("key", secret), secret, source.getCertificateChain("key"));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        store.store(bytes, secret);
+        CertificateFile file = new CertificateFile("store", bytes.toByteArray());
+
+        assertThat(chainSubjects(file.identity(null, PASSWORD))).containsExactly("CN=localhost");
+        assertThatThrownBy(() -> file.identity(null, "wrong")).hasMessageContaining("wrong password");
+        assertThatThrownBy(() -> file.identity(null, null)).hasMessageContaining("a password is required");
+    }
+
+    @Test
+    void pem_with_windows_line_breaks_and_indentation_is_read() throws Exception {
+        String pem = new String(file("rsa.crt", "rsa-pkcs1-aes256.key").content(), StandardCharsets.UTF_8);
+        assertThat(chainSubjects(text("\ufeff" + pem.replace("\n", "\r\n  ")).identity(null, PASSWORD)))
+                .containsExactly("CN=localhost");
     }
 
     /** OpenSSL, and therefore nginx, accepts such files. */
