@@ -1,10 +1,12 @@
 package io.latchkey.microprofile;
 
+import io.latchkey.protocol.DurationText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +19,16 @@ final class PropertyReads {
     private static final int NAMES_MAX = 10_000;
 
     /** Narrowest first. */
-    private static final List<Map.Entry<String, Pattern>> TYPES = List.of(
-            Map.entry("an integer", Pattern.compile("[+-]?\\d+")),
-            Map.entry("a number", Pattern.compile("(?i)[+-]?(\\d++\\.?\\d*|\\.\\d+)(e[+-]?\\d+)?")),
-            Map.entry("a boolean", Pattern.compile("(?i)true|false|yes|no|on|off|1|0")),
+    private static final List<Map.Entry<String, Predicate<String>>> TYPES = List.of(
+            Map.entry("an integer", Pattern.compile("[+-]?\\d+").asMatchPredicate()),
             Map.entry(
-                    "a duration",
-                    Pattern.compile("\\d+(ms|s|m|h|d)|(?i)P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?")));
+                    "a number",
+                    Pattern.compile("(?i)[+-]?(\\d++\\.?\\d*|\\.\\d+)(e[+-]?\\d+)?")
+                            .asMatchPredicate()),
+            Map.entry(
+                    "a boolean",
+                    Pattern.compile("(?i)true|false|yes|no|on|off|1|0").asMatchPredicate()),
+            Map.entry("a duration", text -> DurationText.parse(text) != null));
 
     /** The properties that were read, with their observed types. */
     private final Map<String, Set<Class<?>>> names = new ConcurrentHashMap<>();
@@ -50,9 +55,9 @@ final class PropertyReads {
             return Optional.of("'" + name + "' was read, and a new instance may require a value");
         }
         return TYPES.stream()
-                .filter(type -> type.getValue().matcher(before.strip()).matches())
+                .filter(type -> type.getValue().test(before.strip()))
                 .findFirst()
-                .filter(type -> !type.getValue().matcher(after.strip()).matches())
+                .filter(type -> !type.getValue().test(after.strip()))
                 .map(type -> "'" + name + "' is no longer " + type.getKey() + ", which a new instance may require");
     }
 }

@@ -4,8 +4,8 @@ import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigCipher;
 import io.latchkey.protocol.ClientVariables;
+import io.latchkey.protocol.DurationText;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,11 +183,11 @@ record SourceSettings(
 
     private Duration connectTimeout() {
         String value = text("connect-timeout", "10s");
-        try {
-            return Duration.parse(value.startsWith("P") ? value : "PT" + value);
-        } catch (DateTimeException e) {
+        Duration timeout = DurationText.parse(value);
+        if (timeout == null) {
             throw new IllegalArgumentException(
-                    "latchkey.connect-timeout must be a duration such as 0.5s, 10s or 1m, but is " + value, e);
+                    "latchkey.connect-timeout must be a duration such as 500ms, 10s or 1m, but is " + value);
         }
+        return timeout;
     }
 }

@@ -351,7 +351,7 @@ class MicroProfileConfigTest {
         close(config("kept", more));
 
         server.stop();
-        more[more.length - 1] = "0.2s";
+        more[more.length - 1] = "200ms";
         SmallRyeConfig config = config("kept", more);
         assertThat(config.getValue("word", String.class)).isEqualTo("hello");
         assertThat(config.getValue("password", String.class)).isEqualTo("correct$$${tiger}horse");
@@ -394,7 +394,7 @@ class MicroProfileConfigTest {
     @Test
     void optional_namespace_is_loaded_once_a_server_is_reachable() throws Exception {
         server.stop();
-        String[] shortTimeout = {"latchkey.connect-timeout", "0.2s"};
+        String[] shortTimeout = {"latchkey.connect-timeout", "200ms"};
         SmallRyeConfig config = config("optional:orders", shortTimeout);
         assertThat(config.getValue("greeting", String.class)).isEqualTo("from the file");
         assertThatThrownBy(() -> config("orders", shortTimeout))

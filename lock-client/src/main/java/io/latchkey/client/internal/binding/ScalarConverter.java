@@ -1,13 +1,13 @@
 package io.latchkey.client.internal.binding;
 
 import io.latchkey.client.ByteSize;
+import io.latchkey.protocol.DurationText;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -20,19 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts text to scalar values. Thread-safe. */
 public final class ScalarConverter {
-    private static final Pattern DURATION = Pattern.compile("\\s*(\\d{1,15})\\s*(ms|s|m|h|d)\\s*");
-    private static final Pattern ISO_DURATION = Pattern.compile("(?i)\\s*(P[0-9DTHM]*(\\d(\\.\\d{1,9})?S)?)\\s*");
     private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d+)\\s*");
     private static final Pattern NUMBER = Pattern.compile("\\s*([+-]?(\\d++\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?)\\s*");
     private static final Pattern BOOLEAN = Pattern.compile("(?i)\\s*(true|false)\\s*");
 
-    private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.of(
+    private static final Map<Class<?>, Function<String, @Nullable Object>> PARSERS = Map.of(
             String.class, text -> text,
             Integer.class, text -> Integer.valueOf(match(INTEGER, text)),
             Long.class, text -> Long.valueOf(match(INTEGER, text)),
             Double.class, ScalarConverter::parseDouble,
             Boolean.class, text -> Boolean.valueOf(match(BOOLEAN, text)),
-            Duration.class, ScalarConverter::parseDuration,
+            Duration.class, DurationText::parse,
             ByteSize.class, ByteSize::of,
             Path.class, text -> Path.of(text.strip()),
             URI.class, text -> URI.create(text.strip()));
@@ -68,12 +66,12 @@ public final class ScalarConverter {
      * @throws IllegalArgumentException if the type is not supported
      */
     public static @Nullable Object parse(String text, Class<?> type) {
-        Function<String, Object> parser = PARSERS.get(type);
+        Function<String, @Nullable Object> parser = PARSERS.get(type);
         try {
             if (parser != null) {
                 return parser.apply(text);
             }
-        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             return null;
         }
         if (type.isEnum()) {
@@ -147,21 +145,6 @@ public final class ScalarConverter {
             throw new IllegalArgumentException("must be finite");
         }
         return number;
-    }
-
-    private static Object parseDuration(String text) {
-        Matcher simple = DURATION.matcher(text);
-        if (!simple.matches()) {
-            return Duration.parse(match(ISO_DURATION, text));
-        }
-        long amount = Long.parseLong(simple.group(1));
-        return switch (simple.group(2)) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            case "h" -> Duration.ofHours(amount);
-            default -> Duration.ofDays(amount);
-        };
     }
 
     private static @Nullable Object parseEnum(String text, Class<?> type) {
