@@ -1,62 +1,95 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A user-supplied regular expression whose evaluation is bounded by a {@link CpuBudget}.
- *
- * <p>The JDK's backtracking engine runs first, because stored schemas rely on its syntax. If it backtracks excessively or
- * overflows the stack, and the pattern has a linear-time equivalent, RE2/J decides instead. Patterns with lookaround or
- * backreferences have none and run until the budget is used up.
- */
+/** A schema's regular expression. RE2/J evaluates it in linear time, within a {@link CpuBudget}. */
 final class BoundedPattern {
-    /** Consumes nothing, but makes the JDK's engine ask the input for its length. */
-    private static final String CHECKPOINT = "(?=)";
+    /** A quotation, an escape, a character class, a change of flags, a counted repetition, or one character. */
+    private static final Pattern TOKEN = Pattern.compile("""
+            (?sx) \\\\Q.*?(?:\\\\E|\\z) | \\\\(?:[xpP]\\{\\w*}|.) | \\[\\^?]?(?:\\\\.|[^]\\\\])*+]?
+            | \\(\\?[a-zA-Z-]*\\) | \\{(?:\\d+,)?(?<count>\\d{1,9}),?} | .""");
 
-    private static final Pattern INLINE_FLAGS = Pattern.compile("\\(\\?([a-zA-Z-]*)([:)])");
-    private static final Pattern REPETITION = Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?}");
+    /** The start of a class with {@code [} or {@code &&}: set operations in Java, but plain characters in RE2. */
+    private static final Pattern AMBIGUOUS_CLASS = Pattern.compile("(?s)\\[(?:\\\\.|&(?!&)|[^\\\\\\[&])*+[\\[&]");
 
-    /** RE2/J expands counted repetitions when it compiles a pattern. */
-    private static final long LINEAR_SIZE_MAX = 200_000;
+    /** JSON Schema's notation for a character, which RE2 lacks, after an even number of backslashes. */
+    private static final Pattern UNICODE_ESCAPE = Pattern.compile("(?<!\\\\)((?:\\\\\\\\)*+)\\\\u(\\p{XDigit}{4})");
 
-    private static final long STEPS_MIN = 1_000_000;
-    private static final long STEPS_PER_CHARACTER = 100;
+    /** RE2/J expands counted repetitions, and has no limit of its own. */
+    private static final long SIZE_MAX = 100_000;
 
-    private final Pattern backtracking;
-    private final @Nullable String linearSource;
-    private com.google.re2j.@Nullable Pattern linear;
-    private boolean linearRejected;
+    private static final int INSTRUCTION_BYTES = 64;
 
-    /** @throws PatternSyntaxException if the pattern is malformed */
+    private final com.google.re2j.Pattern pattern;
+
+    /** Thrown for a pattern that cannot be evaluated. It is neither a match nor a mismatch, which {@code not} would invert. */
+    static final class UnsupportedException extends PatternSyntaxException {
+        private static final long serialVersionUID = 1;
+
+        UnsupportedException(String source, String problem) {
+            super(problem, source, -1);
+        }
+
+        @Override
+        public String getMessage() {
+            return "invalid pattern '" + getPattern() + "': " + getDescription();
+        }
+    }
+
+    /** @throws UnsupportedException as {@link #check} does */
     BoundedPattern(String source) {
-        Pattern plain = Pattern.compile(source);
-        Translation translation = new Translation(source);
-        backtracking = compileOr(translation.checked.toString(), plain);
-        linearSource = translation.hasLinearForm && expandedSize(source) <= LINEAR_SIZE_MAX
-                ? translation.linear.toString()
-                : null;
+        check(source);
+        pattern = compile(source);
+        ExpansionBudget.charge((long) INSTRUCTION_BYTES * pattern.programSize());
     }
 
-    private static Pattern compileOr(String source, Pattern fallback) {
+    /** @throws UnsupportedException if the pattern is malformed or too large, or needs backtracking */
+    static void check(String source) {
+        Deque<Long> enclosing = new ArrayDeque<>();
+        long size = 0;
+        long last = 0;
+        for (Matcher token = TOKEN.matcher(source); token.find(); ) {
+            if (AMBIGUOUS_CLASS.matcher(token.group()).lookingAt()) {
+                throw new UnsupportedException(source, "'[' and '&&' must be escaped in a character class");
+            } else if (token.group().equals("(")) {
+                enclosing.push(size);
+            } else if (token.group().equals(")")) {
+                if (enclosing.isEmpty()) {
+                    throw new UnsupportedException(source, "unmatched ')'");
+                }
+                last = size - enclosing.pop();
+            } else if (token.group("count") != null) {
+                long repeated = last * Math.max(1, Long.parseLong(token.group("count")));
+                size += repeated - last;
+                last = repeated;
+            } else {
+                last = token.group().startsWith("\\Q") ? token.group().length() : 1;
+                size += last;
+            }
+            if (size > SIZE_MAX) {
+                throw new UnsupportedException(source, "its repetitions are too large; use maxLength instead");
+            }
+        }
         try {
-            return Pattern.compile(source);
-        } catch (PatternSyntaxException e) {
-            return fallback; // The budget is still checked whenever a character is read.
+            var unused = compile("(?:" + source + "){0}"); // Parses the pattern without expanding it.
+        } catch (com.google.re2j.PatternSyntaxException e) {
+            throw new UnsupportedException(
+                    source,
+                    e.getDescription()
+                            + ". A pattern must use RE2 syntax, which has no lookaround, backreferences or counts"
+                            + " above 1000; use \"not\", \"allOf\" or \"maxLength\" instead");
+        } catch (StackOverflowError e) {
+            throw new UnsupportedException(source, "its groups are nested too deeply");
         }
     }
 
-    /** An upper bound, which assumes that all repetitions are nested. */
-    private static double expandedSize(String source) {
-        double size = source.length();
-        Matcher repetition = REPETITION.matcher(source);
-        while (repetition.find()) {
-            String max = repetition.group(2);
-            size *= Math.max(1, Long.parseLong(max == null || max.isEmpty() ? repetition.group(1) : max));
-        }
-        return size;
+    private static com.google.re2j.Pattern compile(String source) {
+        return com.google.re2j.Pattern.compile(UNICODE_ESCAPE.matcher(source).replaceAll("$1\\\\x{$2}"));
     }
 
     /**
@@ -65,145 +98,22 @@ final class BoundedPattern {
      * @throws CpuBudget.ExceededException if the budget is used up first
      */
     boolean find(String text, CpuBudget budget) {
+        return pattern.matcher(budget.meter(text)).find();
+    }
+
+    /**
+     * Compiles a pattern of {@code patternProperties}, which the validator library insists on evaluating with the JDK.
+     * Groups can backtrack without reading a character, so each gets a lookahead that asks the text for its length.
+     *
+     * @throws UnsupportedException if either engine rejects the pattern
+     */
+    static Pattern forPropertyNames(String source) {
+        check(source);
         try {
-            return backtrack(new MeteredText(text, budget, STEPS_MIN + STEPS_PER_CHARACTER * text.length()));
-        } catch (StepLimitException | StackOverflowError e) {
-            com.google.re2j.Pattern fallback = linear();
-            return fallback == null
-                    ? findByBacktracking(text, budget)
-                    : fallback.matcher(new MeteredText(text, budget, Long.MAX_VALUE))
-                            .find();
-        }
-    }
-
-    /** Like {@link #find}, but only with the JDK's engine. */
-    boolean findByBacktracking(String text, CpuBudget budget) {
-        return backtrack(new MeteredText(text, budget, Long.MAX_VALUE));
-    }
-
-    private boolean backtrack(MeteredText text) {
-        return backtracking
-                .matcher(text)
-                .useTransparentBounds(true)
-                .useAnchoringBounds(false)
-                .find();
-    }
-
-    private com.google.re2j.@Nullable Pattern linear() {
-        if (linear == null && linearSource != null && !linearRejected) {
-            try {
-                linear = com.google.re2j.Pattern.compile(linearSource);
-            } catch (com.google.re2j.PatternSyntaxException e) {
-                linearRejected = true;
-            }
-        }
-        return linear;
-    }
-
-    /** Derives both forms of a pattern in one pass. */
-    private static final class Translation {
-        /** With a checkpoint at the end of each group, since groups can backtrack without reading a character. */
-        final StringBuilder checked = new StringBuilder();
-
-        /** In RE2 syntax, with the JDK's meaning of {@code .} and {@code $}. */
-        final StringBuilder linear = new StringBuilder();
-
-        /** False if RE2 would accept the pattern but interpret it differently. */
-        boolean hasLinearForm = true;
-
-        Translation(String source) {
-            Matcher flags = INLINE_FLAGS.matcher(source);
-            int classDepth = 0;
-            for (int at = 0, end; at < source.length(); at = end) {
-                char c = source.charAt(at);
-                end = at + 1;
-                String replacement = null;
-                if (c == '\\') {
-                    end = endOfEscape(source, at);
-                    hasLinearForm &= !source.startsWith("\\v", at);
-                } else if (c == '[') {
-                    hasLinearForm &= classDepth++ == 0;
-                    end += source.startsWith("^", end) ? 1 : 0;
-                    end += source.startsWith("]", end) ? 1 : 0; // A literal in this position.
-                } else if (classDepth > 0) {
-                    classDepth -= c == ']' ? 1 : 0;
-                    hasLinearForm &= !source.startsWith("&&", at);
-                } else if (c == '(' && flags.region(at, source.length()).lookingAt()) {
-                    end = flags.end();
-                    hasLinearForm &= flags.group(1).isEmpty() || flags.group(1).equals("i");
-                } else if (c == ')') {
-                    checked.append(CHECKPOINT);
-                } else if (c == '.') {
-                    replacement = "[^\\n\\r\\x{85}\\x{2028}\\x{2029}]";
-                } else if (c == '$') {
-                    replacement = "(?:(?:\\r\\n|[\\n\\r\\x{85}\\x{2028}\\x{2029}])?$)";
-                }
-                checked.append(source, at, end);
-                linear.append(replacement == null ? source.substring(at, end) : replacement);
-            }
-        }
-
-        private static int endOfEscape(String source, int at) {
-            if (source.startsWith("\\Q", at)) {
-                int close = source.indexOf("\\E", at);
-                return close < 0 ? source.length() : close + 2;
-            }
-            return Math.min(source.length(), at + (source.startsWith("\\c", at) ? 3 : 2));
-        }
-    }
-
-    private static final class StepLimitException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        StepLimitException() {
-            super(null, null, false, false);
-        }
-    }
-
-    /** Regular expression engines cannot be interrupted, but their input can throw. */
-    private static final class MeteredText implements CharSequence {
-        private static final int STEPS_PER_CHECK = 256;
-
-        private final String text;
-        private final CpuBudget budget;
-        private final long stepsMax;
-        private long steps;
-
-        MeteredText(String text, CpuBudget budget, long stepsMax) {
-            this.text = text;
-            this.budget = budget;
-            this.stepsMax = stepsMax;
-        }
-
-        private void step() {
-            if (++steps % STEPS_PER_CHECK == 0) {
-                budget.check();
-                if (steps > stepsMax) {
-                    throw new StepLimitException();
-                }
-            }
-        }
-
-        @Override
-        public char charAt(int index) {
-            step();
-            return text.charAt(index);
-        }
-
-        @Override
-        public int length() {
-            step();
-            return text.length();
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.subSequence(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
+            return Pattern.compile(
+                    TOKEN.matcher(source).replaceAll(token -> token.group().equals(")") ? "(?=))" : "$0"));
+        } catch (PatternSyntaxException e) {
+            throw new UnsupportedException(source, e.getDescription());
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +45,15 @@ final class BoundedValidator {
 
     private static final int SHORT_FORMAT_LENGTH_MAX = 1_024;
 
-    /** The library's own pattern for the format {@code url}, which backtracks excessively on long host names. */
-    private static final String URL =
-            "(?iu)^(?:(?:https?|ftp)://)(?:\\S+(?::\\S*)?@)?(?:(?!10(?:\\.\\d{1,3}){3})(?!127(?:\\.\\d{1,3}){3})"
-                    + "(?!169\\.254(?:\\.\\d{1,3}){2})(?!192\\.168(?:\\.\\d{1,3}){2})"
-                    + "(?!172\\.(?:1[6-9]|2\\d|3[0-1])(?:\\.\\d{1,3}){2})(?:[1-9]\\d?|1\\d\\d|2[01]\\d|22[0-3])"
-                    + "(?:\\.(?:1?\\d{1,2}|2[0-4]\\d|25[0-5])){2}(?:\\.(?:[1-9]\\d?|1\\d\\d|2[0-4]\\d|25[0-4]))"
-                    + "|(?:(?:[a-z\\u00a1-\\uffff0-9]+-?)*[a-z\\u00a1-\\uffff0-9]+)"
-                    + "(?:\\.(?:[a-z\\u00a1-\\uffff0-9]+-?)*[a-z\\u00a1-\\uffff0-9]+)*(?:\\.(?:[a-z\\u00a1-\\uffff]{2,})))"
-                    + "(?::\\d{2,5})?(?:/[^\\s]*)?$";
+    /** Replaces the library's pattern for the format {@code url}, which backtracks excessively on long host names. */
+    private static final String URL = "(?i)^(?:https?|ftp)://(?:\\S+@)?(?:(?:[1-9]\\d?|1\\d\\d|2[01]\\d|22[0-3])"
+            + "(?:\\.(?:1?\\d{1,2}|2[0-4]\\d|25[0-5])){2}\\.(?:[1-9]\\d?|1\\d\\d|2[0-4]\\d|25[0-4])"
+            + "|(?:(?:[a-z\\u00a1-\\uffff0-9]+-)*[a-z\\u00a1-\\uffff0-9]+\\.)+[a-z\\u00a1-\\uffff]{2,})"
+            + "(?::\\d{2,5})?(?:/\\S*)?$";
+
+    /** Like the library, the format {@code url} excludes private addresses. */
+    private static final String PRIVATE_URL =
+            "^\\w+://(?:\\S+@)?(?:(?:10|127)\\.\\d+|169\\.254|192\\.168|172\\.(?:1[6-9]|2\\d|3[01]))\\.\\d+\\.\\d+(?:[:/]|$)";
 
     /** A subschema exists in several copies, and in the index of the library. */
     private static final int SUBSCHEMA_BYTES = 600;
@@ -65,7 +66,8 @@ final class BoundedValidator {
     /** The check behind each synthetic format. It returns the error, or null for a valid string. */
     private final Map<String, Function<String, @Nullable String>> checks = new HashMap<>();
 
-    private final List<BoundedPattern> namePatterns = new ArrayList<>();
+    private final List<Pattern> namePatterns = new ArrayList<>();
+    private final Map<String, BoundedPattern> compiled = new HashMap<>();
     private final Validator deciding;
     private long evaluationsLeft;
     private long literalLengthMax;
@@ -73,7 +75,7 @@ final class BoundedValidator {
     /** What an evaluation can retain while errors are explained: an error has a location, and may quote a literal. */
     private long evaluationBytes;
 
-    /** @throws PatternSyntaxException if the schema has a malformed pattern */
+    /** @throws BoundedPattern.UnsupportedException if {@code patternProperties} has an unusable pattern */
     BoundedValidator(JsonObject source, CpuBudget budget) {
         this.budget = budget;
         this.schema = rewriteSchema(source);
@@ -136,9 +138,11 @@ final class BoundedValidator {
             array.forEach(this::rehearseNamePatterns);
         } else if (value instanceof JsonObject object) {
             for (Map.Entry<String, Object> member : object) {
-                for (BoundedPattern pattern : namePatterns) {
+                for (Pattern pattern : namePatterns) {
                     budget.check();
-                    pattern.findByBacktracking(member.getKey(), budget);
+                    boolean unused = pattern.matcher(budget.meter(member.getKey()))
+                            .useTransparentBounds(true) // Otherwise a lookahead does not ask for the length.
+                            .find();
                 }
                 rehearseNamePatterns(member.getValue());
             }
@@ -183,17 +187,21 @@ final class BoundedValidator {
             }
         }
         if (source.getValue("patternProperties") instanceof JsonObject named) {
-            named.fieldNames().forEach(pattern -> namePatterns.add(new BoundedPattern(pattern)));
+            named.fieldNames().forEach(pattern -> namePatterns.add(BoundedPattern.forPropertyNames(pattern)));
         }
         if ("url".equals(source.getValue("format"))) {
             result.remove("format");
-            addPattern(result, URL, "String does not match format \"url\"");
+            addCheck(
+                    result,
+                    text -> matches(URL, text) && !matches(PRIVATE_URL, text)
+                            ? null
+                            : "String does not match format \"url\"");
         } else if (source.getValue("format") instanceof String format && SHORT_FORMATS.contains(format)) {
             addCheck(result, BoundedValidator::requireShort);
         }
         if (source.getValue("pattern") instanceof String pattern) {
             result.remove("pattern");
-            addPattern(result, pattern, "String does not match pattern");
+            addCheck(result, text -> matches(pattern, text) ? null : "String does not match pattern");
         }
         return result;
     }
@@ -208,11 +216,8 @@ final class BoundedValidator {
     }
 
     /** Compiles the pattern on first use: the schema may contain annotations that only look like patterns. */
-    private void addPattern(JsonObject target, String source, String error) {
-        Map<String, BoundedPattern> compiled = new HashMap<>(1);
-        addCheck(
-                target,
-                text -> compiled.computeIfAbsent(source, BoundedPattern::new).find(text, budget) ? null : error);
+    private boolean matches(String pattern, String text) {
+        return compiled.computeIfAbsent(pattern, BoundedPattern::new).find(text, budget);
     }
 
     private void addCheck(JsonObject target, Function<String, @Nullable String> check) {

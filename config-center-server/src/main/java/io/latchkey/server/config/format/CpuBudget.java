@@ -11,6 +11,8 @@ import java.time.Duration;
 final class CpuBudget {
     static final Duration PER_REQUEST = Duration.ofSeconds(3);
 
+    private static final int STEPS_PER_CHECK = 256;
+
     /** Aborts a validation. */
     static final class ExceededException extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -52,6 +54,41 @@ final class CpuBudget {
                         + " ms of CPU time; simplify the schema or its patterns, or publish fewer values at once");
             }
         }
+    }
+
+    /** Returns a view of the text that checks the budget, because a regular expression engine cannot be interrupted. */
+    CharSequence meter(String text) {
+        return new CharSequence() {
+            private int steps;
+
+            @Override
+            public char charAt(int index) {
+                step();
+                return text.charAt(index);
+            }
+
+            @Override
+            public int length() {
+                step();
+                return text.length();
+            }
+
+            private void step() {
+                if (++steps % STEPS_PER_CHECK == 0) {
+                    check();
+                }
+            }
+
+            @Override
+            public CharSequence subSequence(int start, int end) {
+                return text.subSequence(start, end);
+            }
+
+            @Override
+            public String toString() {
+                return text;
+            }
+        };
     }
 
     /** Falls back to elapsed time on a JVM that does not measure the CPU time of threads. */

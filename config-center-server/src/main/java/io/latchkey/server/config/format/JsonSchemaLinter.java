@@ -7,8 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /** Detects errors in a JSON Schema that would otherwise surface only when a value is published. */
@@ -23,9 +21,14 @@ public final class JsonSchemaLinter {
 
     private JsonSchemaLinter() {}
 
-    /** Returns why the schema is unusable, or null if it is usable. */
+    /** Returns why the schema is unusable, or null if it is usable. Large patterns take too long for an event loop. */
     public static @Nullable String validationError(JsonObject schema) {
-        String problem = validationError(schema, 0);
+        String problem;
+        try {
+            problem = validationError(schema, 0);
+        } catch (BoundedPattern.UnsupportedException e) {
+            return e.getMessage();
+        }
         String elsewhere = problem == null ? SchemaReferences.firstExternalReference(schema) : null;
         return elsewhere == null
                 ? problem
@@ -43,7 +46,9 @@ public final class JsonSchemaLinter {
             if (NAMED.contains(name) && value instanceof JsonObject named) {
                 for (Map.Entry<String, Object> one : named) {
                     problem = problem != null ? problem : below(one.getValue(), depth);
-                    problem = problem == null && name.equals("patternProperties") ? pattern(one.getKey()) : problem;
+                    if (name.equals("patternProperties")) {
+                        var unused = BoundedPattern.forPropertyNames(one.getKey());
+                    }
                 }
             } else if (!SchemaReferences.VALUES.contains(name)) {
                 problem = value instanceof String text ? word(name, text) : below(value, depth);
@@ -72,19 +77,13 @@ public final class JsonSchemaLinter {
     private static @Nullable String word(String name, String text) {
         return switch (name) {
             case "type" -> TYPES.contains(text) ? null : "unknown type '" + text + "'";
-            case "pattern" -> pattern(text);
+            case "pattern" -> {
+                BoundedPattern.check(text);
+                yield null;
+            }
             case "$dynamicRef" -> "$dynamicRef is not supported; use $ref";
             default -> null;
         };
-    }
-
-    private static @Nullable String pattern(String text) {
-        try {
-            Pattern unused = Pattern.compile(text);
-            return null;
-        } catch (PatternSyntaxException e) {
-            return "invalid pattern '" + text + "': " + e.getDescription();
-        }
     }
 
     /**

@@ -12,6 +12,7 @@ import io.latchkey.server.config.namespace.NamespaceSettingsWrite;
 import io.latchkey.server.config.validation.FormatSettings;
 import io.latchkey.server.config.validation.FormatSettingsWrite;
 import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
@@ -193,10 +194,15 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
 
     private void setFormats(ApiRequest request) {
         JsonObject body = request.json(Set.of(VERSION, CHECK, KEYS));
-        ConfigWrite write =
-                new FormatSettingsWrite(request.namespace(), formats(body), BodyFields.expectedVersion(body));
-        new ConfigWriteService(loop)
-                .applyAndRespond(request, write, done -> ApiResponse.ok(formats(done.after(), request.namespace())));
+        String namespace = request.namespace();
+        Provenance by = ConfigWriteService.provenance(request, new JsonObject());
+        request.respond(request.context()
+                .vertx()
+                .executeBlocking(
+                        () -> new FormatSettingsWrite(namespace, formats(body), BodyFields.expectedVersion(body)),
+                        false)
+                .compose(write -> new ConfigWriteService(loop)
+                        .apply(request, by, write, done -> ApiResponse.ok(formats(done.after(), namespace)))));
     }
 
     private static FormatSettings formats(JsonObject body) {

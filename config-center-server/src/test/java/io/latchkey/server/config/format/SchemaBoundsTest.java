@@ -42,16 +42,17 @@ class SchemaBoundsTest {
     @Test
     void pattern_with_a_repeated_group_matches_a_very_long_value() {
         JsonObject pem = pattern("^-----BEGIN (.|\\n)*-----$");
-        assertThat(error(pem, "-----BEGIN " + "A".repeat(200_000) + "-----\n", AMPLE))
+        assertThat(error(pem, "-----BEGIN " + "A\n".repeat(100_000) + "-----", AMPLE))
                 .isNull();
         assertThat(error(pem, "-----BEGIN " + "A".repeat(200_000), AMPLE)).contains("does not match pattern");
     }
 
     @Test
-    void backtracking_only_patterns_stop_at_the_cpu_time_limit() {
-        assertThat(error(pattern("(?!-)" + HOST), BAD_HOST, SHORT)).contains("CPU time");
-        assertThat(error(pattern("^(?!-)x+" + "(|)".repeat(80) + "y"), "xx", SHORT))
+    void patterns_stop_at_the_cpu_time_limit() {
+        assertThat(error(pattern("([a-z]{1,100}){50}!"), "a".repeat(500_000), SHORT))
                 .contains("CPU time");
+        JsonObject silent = JsonObject.of("patternProperties", JsonObject.of("^x+" + "(|)".repeat(80) + "y", true));
+        assertThat(error(silent, JsonObject.of("xx", 1), SHORT)).contains("CPU time");
         JsonObject names = new JsonObject().put("patternProperties", new JsonObject().put(HOST, true));
         assertThat(error(names, new JsonObject().put(BAD_HOST, 1), SHORT)).contains("CPU time");
         assertThat(error(new JsonObject().put("format", "url"), "http://" + "a".repeat(100_000) + " ", SHORT))
@@ -91,25 +92,56 @@ class SchemaBoundsTest {
     }
 
     @Test
-    void schema_patterns_match_like_java_regular_expressions() {
-        List<String> patterns = List.of(
-                "^(?=.*\\d)(?!x)\\w+$",
-                "^(a|b)\\1$",
+    void supported_patterns_match_like_java_regular_expressions() {
+        for (String pattern : List.of(
                 "(?i)^ab$",
                 "^[])(]+$",
                 "^\\Q)(\\E$",
-                "^[a-z&&[^b]]+$",
-                "(?<=a)b",
-                "^(?<n>a)\\k<n>",
+                "^[a\\[&]+$",
+                "^(?<n>a)+",
                 "^\\(a\\)$",
-                "^a++b$");
-        for (String pattern : patterns) {
-            for (String text : List.of("a1", "x1", "aa", "ab", "AB", ")(", "?=", "(a)", "ab\n", "")) {
+                "^[\\u4e00-\\u9fa5]+$",
+                "^\\\\u0041$",
+                "^\\p{L}{2}$",
+                "^(?:[0-9a-f]{1,4}:){7}[0-9a-f]{1,4}$|^(?:[0-9a-f]{1,4}:){1,7}:$|^:(?::[0-9a-f]{1,4}){1,7}$")) {
+            JsonObject names = JsonObject.of("patternProperties", JsonObject.of(pattern, false));
+            assertThat(JsonSchemaLinter.validationError(pattern(pattern))).isNull();
+            assertThat(JsonSchemaLinter.validationError(names)).isNull();
+            for (String text : List.of("a1", "aa", "ab", "AB", ")(", "(a)", "[&", "中文", "A", "\\u0041", "::1", "")) {
+                boolean matches = Pattern.compile(pattern).matcher(text).find();
                 assertThat(error(pattern(pattern), text, AMPLE) == null)
                         .as("%s on %s", pattern, text)
-                        .isEqualTo(Pattern.compile(pattern).matcher(text).find());
+                        .isEqualTo(matches);
+                assertThat(error(names, JsonObject.of(text, 1), AMPLE) != null)
+                        .as("%s on the name %s", pattern, text)
+                        .isEqualTo(matches);
             }
         }
+    }
+
+    /** Earlier releases stored schemas with Java's patterns. */
+    @Test
+    void unsupported_pattern_is_rejected_when_declared_and_rejects_values_when_already_stored() {
+        for (String pattern : List.of(
+                "^(?!x)a",
+                "(?<=a)b",
+                "(a)\\1",
+                "a++",
+                "[a-z&&[^b]]",
+                "[a[b]]",
+                "a{2000}",
+                "((a{1000}){1000}){1000}",
+                "a)(b",
+                "(".repeat(20_000) + "a" + ")".repeat(20_000))) {
+            for (JsonObject schema : List.of(
+                    pattern(pattern),
+                    JsonObject.of("not", pattern(pattern)),
+                    JsonObject.of("patternProperties", JsonObject.of(pattern, false)))) {
+                assertThat(JsonSchemaLinter.validationError(schema)).startsWith("invalid pattern '" + pattern + "': ");
+                assertThat(error(schema, "a", AMPLE)).contains("invalid schema: invalid pattern");
+            }
+        }
+        assertThat(error(pattern("(?=a)"), "a", AMPLE)).contains("RE2 syntax", "lookaround");
     }
 
     @Test
@@ -125,7 +157,13 @@ class SchemaBoundsTest {
         JsonObject named = new JsonObject().put("properties", new JsonObject().put("enum", pattern("^a")));
         assertThat(error(named, new JsonObject().put("enum", "b"), AMPLE)).contains("pattern");
         JsonObject url = new JsonObject().put("format", "url");
-        assertThat(error(url, "HTTPS://example.com/a", AMPLE)).isNull();
-        assertThat(error(url, "example", AMPLE)).contains("url");
+        for (String valid : List.of(
+                "HTTPS://example.com/a", "ftp://u:p@a-b.例子.cn:21", "http://8.8.8.8", "http://10.0.0.1.example.com")) {
+            assertThat(error(url, valid, AMPLE)).as(valid).isNull();
+        }
+        for (String invalid :
+                List.of("example", "http://localhost", "http://a-.com", "http://10.0.0.1/a", "http://172.16.0.1:80")) {
+            assertThat(error(url, invalid, AMPLE)).as(invalid).contains("url");
+        }
     }
 }
