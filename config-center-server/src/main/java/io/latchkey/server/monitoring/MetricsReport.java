@@ -13,14 +13,12 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The metric values of one scrape. They are collected on an event loop, where they depend on the caller's permissions,
@@ -28,8 +26,6 @@ import java.util.regex.Pattern;
  */
 public final class MetricsReport {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
-    private static final Pattern VALUE = Pattern.compile("(?md)(?<= )-?\\d+\\.\\d+(E\\d+)?$");
 
     private final List<Supplier<MetricSnapshot>> metrics = new ArrayList<>();
 
@@ -78,9 +74,8 @@ public final class MetricsReport {
     public Series counters(String name, String help) {
         Series series = new Series();
         metrics.add(() -> {
-            CounterSnapshot.Builder counter = CounterSnapshot.builder()
-                    .name(name.replaceFirst("_total$", ""))
-                    .help(help);
+            CounterSnapshot.Builder counter =
+                    CounterSnapshot.builder().name(name).help(help);
             series.values.forEach((labels, value) -> counter.dataPoint(CounterDataPointSnapshot.builder()
                     .labels(labels(labels))
                     .value(value)
@@ -136,9 +131,6 @@ public final class MetricsReport {
                 writer.write(out, MetricSnapshots.of(snapshot));
             }
         }
-        // The library writes 1 as 1.0, but scripts compare these values as integers.
-        return VALUE.matcher(out.toString(StandardCharsets.UTF_8))
-                .replaceAll(value ->
-                        new BigDecimal(value.group()).stripTrailingZeros().toPlainString());
+        return out.toString(StandardCharsets.UTF_8);
     }
 }

@@ -79,8 +79,9 @@ class HttpsTest {
                             + "; replace the file");
             assertThat(getBody(client, secure, "/metrics"))
                     .containsPattern(
-                            "latchkey_http_certificate_expiry_seconds " + expires.getEpochSecond() + "(\\.0)?\n")
-                    .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + expires.getEpochSecond() + "\n");
+                            "latchkey_http_certificate_expiry_seconds " + (double) expires.getEpochSecond() + "\n")
+                    .contains("latchkey_certificate_expiry_seconds{port=\"http\"} " + (double) expires.getEpochSecond()
+                            + "\n");
             String users = "https://127.0.0.1:" + secure.port() + "/api/v1/access/";
             JsonObject robot = new JsonObject().put("roles", new JsonArray(List.of("admin")));
             String administrator = robot.copy().put("password", PASSWORD).encode();

@@ -52,9 +52,9 @@ class TokenExpiryWarningTest extends AuthenticatedServerTestBase {
             assertThat(get(path, scraper).body()).contains(id).doesNotContain("payroll");
         }
         assertThat(get("/metrics", scraper).body())
-                .containsPattern("latchkey_token_expiring\\{.*" + id + ".*} 1\n")
-                .containsPattern(
-                        "latchkey_token_expiry_seconds\\{.*" + id + ".*} " + token.getLong("expiresMs") / 1_000)
+                .containsPattern("latchkey_token_expiring\\{.*" + id + ".*} 1.0\n")
+                .containsPattern("latchkey_token_expiry_seconds\\{.*" + id + ".*} "
+                        + (double) (token.getLong("expiresMs") / 1_000))
                 .doesNotContain("payroll");
         assertThat(server.get("/readyz?verbose").body()).doesNotContain(id);
     }
@@ -86,7 +86,7 @@ class TokenExpiryWarningTest extends AuthenticatedServerTestBase {
         assertThat(use(token)).isEqualTo(401);
         assertThat(use(token)).isEqualTo(401);
 
-        assertThat(get("/metrics", admin).body()).contains("latchkey_token_expired_rejections_total 2\n");
+        assertThat(get("/metrics", admin).body()).contains("latchkey_token_expired_rejections_total 2.0\n");
     }
 
     @Test
@@ -160,6 +160,6 @@ class TokenExpiryWarningTest extends AuthenticatedServerTestBase {
         call(HttpMethod.DELETE, TOKENS + "/" + id + "/overlap", "", "Authorization", admin);
         assertThat(get("/readyz?verbose", admin).body()).doesNotContain(id);
         assertThat(use(token)).isEqualTo(401);
-        assertThat(get("/metrics", admin).body()).contains("latchkey_token_secret_rejections_total 1\n");
+        assertThat(get("/metrics", admin).body()).contains("latchkey_token_secret_rejections_total 1.0\n");
     }
 }

@@ -189,7 +189,7 @@ class DeadlockTest {
                             .getString("kind"))
                     .isEqualTo("deadlock");
             assertThat(server.get("/metrics").body())
-                    .contains("\nlatchkey_lock_certain_deadlocks 1\n", "\nlatchkey_lock_possible_deadlocks 0\n");
+                    .contains("\nlatchkey_lock_certain_deadlocks 1.0\n", "\nlatchkey_lock_possible_deadlocks 0.0\n");
             withView.cancel(true);
             withLease.get(5, TimeUnit.MINUTES);
         } finally {
@@ -242,8 +242,8 @@ class DeadlockTest {
                     .containsExactly("possible deadlock: " + deadlock.getString("text"));
             assertThat(json(server.get("/readyz?verbose")).getBoolean("ready")).isTrue();
             assertThat(server.get("/metrics").body())
-                    .contains("\nlatchkey_lock_deadlocks 1\n", "\nlatchkey_lock_deadlocks_total 1\n")
-                    .contains("\nlatchkey_lock_possible_deadlocks 1\n", "\nlatchkey_lock_certain_deadlocks 0\n");
+                    .contains("\nlatchkey_lock_deadlocks 1.0\n", "\nlatchkey_lock_deadlocks_total 1.0\n")
+                    .contains("\nlatchkey_lock_possible_deadlocks 1.0\n", "\nlatchkey_lock_certain_deadlocks 0.0\n");
             assertThat(deadlock.getBoolean("certain")).isFalse();
 
             held.close();

@@ -92,7 +92,7 @@ class DeadlockIT {
         return http.send(request, BodyHandlers.ofLines())
                 .body()
                 .filter(line -> line.startsWith("latchkey_lock_deadlocks_total "))
-                .mapToInt(line -> Integer.parseInt(line.substring(line.indexOf(' ') + 1)))
+                .mapToInt(line -> (int) Double.parseDouble(line.substring(line.indexOf(' ') + 1)))
                 .findFirst()
                 .orElseThrow();
     }
