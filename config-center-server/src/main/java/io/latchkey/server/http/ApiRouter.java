@@ -198,7 +198,11 @@ final class ApiRouter {
         Router router = Router.router(vertx);
         // HAProxy's health check defaults to this method, and to the root path.
         router.optionsWithRegex("/(readyz|healthz)?").handler(context -> context.reroute(GET, "/readyz"));
-        router.route().handler(RequestTrace::capture).handler(limiter::enter).handler(guard::check);
+        router.route()
+                .handler(RequestTrace::capture)
+                .handler(Responses::closeAfterHttp10Stream)
+                .handler(limiter::enter)
+                .handler(guard::check);
         for (Endpoint endpoint : endpoints) {
             if (endpoint.method().equals(method)) {
                 addHandlers(router.route(method, endpoint.route()), endpoint);

@@ -4,6 +4,7 @@ import io.latchkey.server.common.BufferCharge;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 
 /** Sends response bodies and problems. */
@@ -40,6 +41,27 @@ public final class Responses {
             response.headers().remove("ETag").remove("Content-Encoding").set("Cache-Control", "no-store");
             fail(context, ProblemException.overloaded("the memory for unsent responses is exhausted; retry later"));
         }
+    }
+
+    /**
+     * HTTP/1.0 has no chunks, so only the end of the connection ends a body of unknown length. Vert.x before 5.2.5 keeps
+     * the connection open if the client requested keep-alive.
+     */
+    public static void closeAfterHttp10Stream(RoutingContext context) {
+        if (context.request().version() == HttpVersion.HTTP_1_0) {
+            HttpServerResponse response = context.response();
+            context.addHeadersEndHandler(ignored -> {
+                if (!response.headers().contains("Content-Length")) {
+                    response.putHeader("Connection", "close");
+                }
+            });
+            context.addBodyEndHandler(ignored -> {
+                if (!response.headers().contains("Content-Length")) {
+                    context.request().connection().shutdown(); // Sends the rest of the response first.
+                }
+            });
+        }
+        context.next();
     }
 
     /** Aborts a response when it is too late for an error status, so that it does not look complete. */

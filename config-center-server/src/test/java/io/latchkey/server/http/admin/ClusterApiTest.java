@@ -16,7 +16,10 @@ import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.ZooKeeper;
@@ -59,6 +62,19 @@ class ClusterApiTest {
 
     private static void container(String path) {
         server.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.CONTAINER));
+    }
+
+    /** HTTP/1.0 has no chunks, so only the end of the connection can end a streamed body. */
+    @Test
+    void streamed_response_over_http_1_0_closes_the_connection_despite_keep_alive() throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream()
+                    .write(bytes("GET /api/v1/cluster/backup HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"));
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .startsWith("HTTP/1.0 200")
+                    .doesNotContainIgnoringCase("keep-alive");
+        }
     }
 
     @Test
