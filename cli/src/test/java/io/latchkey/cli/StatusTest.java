@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** {@code status} queries each server listed in {@code --api}. */
 class StatusTest {
-    private static HttpServer stubServer(int id, String role) throws IOException {
+    private static HttpServer stubServer(int id, String role, int epoch, int leader) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        byte[] response = "{\"serverId\": %d, \"role\": \"%s\", \"serving\": true, \"epoch\": 5}"
-                .formatted(id, role)
+        byte[] response = "{\"serverId\": %d, \"role\": \"%s\", \"serving\": true, \"epoch\": %d, \"leader\": %d}"
+                .formatted(id, role, epoch, leader)
                 .getBytes(StandardCharsets.UTF_8);
         server.createContext("/api/v1/cluster", exchange -> {
             exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -30,9 +30,26 @@ class StatusTest {
     }
 
     @Test
+    void status_shows_one_leader_when_an_election_falls_between_two_responses() throws IOException {
+        HttpServer before = stubServer(1, "LEADING", 5, 1);
+        HttpServer after = stubServer(2, "LEADING", 6, 2);
+        try {
+            String both = "127.0.0.1:" + before.getAddress().getPort() + ",127.0.0.1:"
+                    + after.getAddress().getPort();
+            List<String> lines =
+                    CliRun.of("status", "--api", both).out().lines().toList();
+            assertThat(lines.get(1)).contains("former leader");
+            assertThat(lines.get(2)).contains("leader").doesNotContain("former");
+        } finally {
+            before.stop(0);
+            after.stop(0);
+        }
+    }
+
+    @Test
     void status_prints_one_row_per_server_and_reports_an_unreachable_one() throws IOException {
-        HttpServer first = stubServer(1, "LEADING");
-        HttpServer second = stubServer(2, "FOLLOWING");
+        HttpServer first = stubServer(1, "LEADING", 5, 1);
+        HttpServer second = stubServer(2, "FOLLOWING", 5, 1);
         try {
             String both = "127.0.0.1:" + first.getAddress().getPort() + ",127.0.0.1:"
                     + second.getAddress().getPort();
@@ -47,7 +64,9 @@ class StatusTest {
             CliRun one = CliRun.of("status", "--api", both + "," + unreachable);
             assertThat(one.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
             assertThat(one.out().lines().toList().get(3)).contains(unreachable, "unreachable", "NO");
-            assertThat(one.err()).contains("cannot connect to http://" + unreachable);
+            assertThat(one.err())
+                    .contains("cannot connect to http://" + unreachable)
+                    .doesNotContain("latchkey dev");
 
             first.createContext("/wrong", exchange -> {
                 byte[] problem = "{\"type\": \"urn:latchkey:problem:not-found\"}".getBytes(StandardCharsets.UTF_8);

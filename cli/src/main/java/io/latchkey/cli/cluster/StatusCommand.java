@@ -46,7 +46,7 @@ public final class StatusCommand extends ApiCommand {
     private ObjectNode query(URI node) throws InterruptedException {
         ObjectNode answer = ApiClient.object();
         answer.put("api", node.toString());
-        ApiClient client = api().client(List.of(node)); // An unusable credential file is not an outage.
+        ApiClient client = client().only(node); // An unusable credential file is not an outage.
         try {
             if (client.get("/cluster") instanceof ObjectNode status) {
                 answer.setAll(status);
@@ -64,7 +64,7 @@ public final class StatusCommand extends ApiCommand {
     private static List<String> lines(ArrayNode responses) {
         List<String> lines = new ArrayList<>(Table.of(
                         "NODE=serverId, API, ROLE, SERVING, EPOCH, COMMITTED=committedZxid, SESSIONS, ZNODES=nodes, PENDING")
-                .with("ROLE", a -> a.has("error") && !a.path("reached").asBoolean() ? "unreachable" : role(a))
+                .with("ROLE", a -> nodeRole(a, authoritativeResponse(responses)))
                 .with("SERVING", StatusCommand::serving)
                 .rows(responses)
                 .lines());
@@ -100,6 +100,23 @@ public final class StatusCommand extends ApiCommand {
             }
         }
         return lines;
+    }
+
+    /** The servers respond one at a time, so an election can fall between two responses. */
+    private static String nodeRole(JsonNode answer, JsonNode authoritative) {
+        if (answer.has("error") && !answer.path("reached").asBoolean()) {
+            return "unreachable";
+        }
+        int leader = authoritative.path("leader").asInt();
+        return isLeading(answer)
+                        && leader > 0
+                        && leader != answer.path("serverId").asInt()
+                ? "former leader"
+                : role(answer);
+    }
+
+    private static boolean isLeading(JsonNode answer) {
+        return answer.path("role").asText().equals("LEADING");
     }
 
     /** Adds the remaining capacity of each queried server, with the tightest limit first. */
@@ -167,20 +184,17 @@ public final class StatusCommand extends ApiCommand {
     }
 
     /**
-     * Selects the response that describes the cluster: the leader's, because only the leader knows about all servers,
-     * or else the first that lists any.
+     * Selects the response that describes the cluster: one from the latest epoch, and preferably the leader's, because
+     * only the leader knows about all servers.
      */
     private static JsonNode authoritativeResponse(ArrayNode responses) {
-        JsonNode reporter = responses.path(0);
-        for (JsonNode answer : responses) {
-            if (answer.path("role").asText().equals("LEADING")) {
-                return answer;
-            }
-            if (reporter.path("servers").isEmpty()) {
-                reporter = answer;
-            }
-        }
-        return reporter;
+        return responses
+                .valueStream()
+                .filter(answer -> !answer.has("error"))
+                .max(Comparator.comparingLong(
+                                (JsonNode answer) -> answer.path("epoch").asLong())
+                        .thenComparing(StatusCommand::isLeading))
+                .orElse(responses.path(0));
     }
 
     private static boolean isQuorumLost(JsonNode response) {

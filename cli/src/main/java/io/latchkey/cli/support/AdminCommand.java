@@ -2,7 +2,6 @@ package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -37,7 +36,7 @@ public abstract class AdminCommand extends ApiCommand {
 
     /** Queries one server, without failover. */
     protected final JsonNode queryNode(URI node, String path) throws InterruptedException {
-        return adminKey.send(api().client(List.of(node)), "GET", path, Map.of(), null);
+        return adminKey.send(client().only(node), "GET", path, Map.of(), null);
     }
 
     /** Returns the first server's address, for use in suggested commands. */

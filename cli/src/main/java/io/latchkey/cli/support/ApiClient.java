@@ -60,10 +60,12 @@ public final class ApiClient {
 
     /** Returns a copy for each server, which does not fail over. */
     public List<ApiClient> perServer() {
-        ApiTransport all = authenticator.transport();
-        return all.nodes.stream()
-                .map(node -> new ApiClient(authenticator.over(all.only(node))))
-                .toList();
+        return authenticator.transport().nodes.stream().map(this::only).toList();
+    }
+
+    /** Returns a client for one of the servers, which does not fail over. */
+    public ApiClient only(URI node) {
+        return new ApiClient(authenticator.over(authenticator.transport().only(node)));
     }
 
     /** Returns a new, empty JSON object. */

@@ -61,6 +61,9 @@ final class ApiTransport {
 
     final HttpClient http;
     final List<URI> nodes;
+    /** The number of servers that the user listed, which {@link #only} does not reduce. */
+    private final int listed;
+
     private final Exchange exchange;
     private final Consumer<HttpHeaders> onResponse;
 
@@ -73,6 +76,7 @@ final class ApiTransport {
      */
     ApiTransport(List<URI> nodes, @Nullable SSLContext tls, Consumer<HttpHeaders> onResponse) {
         this.nodes = List.copyOf(nodes);
+        this.listed = nodes.size();
         this.onResponse = onResponse;
         boolean byTls = nodes.stream().anyMatch(node -> "https".equals(node.getScheme()));
         this.http = byTls
@@ -84,6 +88,7 @@ final class ApiTransport {
     private ApiTransport(ApiTransport other, List<URI> nodes, int responding, Exchange exchange) {
         this.http = other.http;
         this.nodes = nodes;
+        this.listed = other.listed;
         this.responding = responding;
         this.onResponse = other.onResponse;
         this.exchange = exchange;
@@ -101,6 +106,12 @@ final class ApiTransport {
 
     ApiTransport withExchange(Exchange other) {
         return new ApiTransport(this, nodes, responding, other);
+    }
+
+    /** Suggests starting a server only if all were tried, because the others may be running. */
+    String cannotConnect(List<URI> tried) {
+        return ConnectionFailures.cannotConnect(tried)
+                + (tried.size() == listed ? ConnectionFailures.START_ADVICE : "");
     }
 
     /** Returns the servers, starting with the one that last responded. */
@@ -137,7 +148,7 @@ final class ApiTransport {
         byte[] body = call.body();
         int bodyBytes = body == null ? 0 : body.length;
         URI last = nodes.getLast();
-        CliException error = new CliException(ExitCode.UNAVAILABLE, ConnectionFailures.noServerReachable(this.nodes));
+        CliException error = new CliException(ExitCode.UNAVAILABLE, cannotConnect(this.nodes));
         for (URI node : nodes) {
             Duration wait = call.delay()
                     .plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER)

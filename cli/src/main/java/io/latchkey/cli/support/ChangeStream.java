@@ -258,7 +258,7 @@ public final class ChangeStream {
         URI requested = transport.nodes.get(node);
         Throwable cause = root(e);
         String error = switch (cause) {
-            case ConnectException _ -> ConnectionFailures.noServerReachable(List.of(requested));
+            case ConnectException _ -> transport.cannotConnect(List.of(requested));
             case SSLHandshakeException untrusted -> ConnectionFailures.untrusted(requested, untrusted);
             case TimeoutException _, HttpTimeoutException _ -> requested + " is not responding";
             case ProxyResponseException page -> String.valueOf(page.getMessage());

@@ -12,12 +12,14 @@ public final class ConnectionFailures {
     /** The text with which Java reports that the peer rejected the certificate. */
     public static final String REFUSED = "Received fatal alert";
 
+    static final String START_ADVICE =
+            "; specify a running server with --api, or, without a cluster, start one with: bin/latchkey dev";
+
     private ConnectionFailures() {}
 
     /** @param requested all servers tried, which are listed because none is more relevant than another */
-    static String noServerReachable(List<URI> requested) {
-        return "cannot connect to " + requested.stream().map(URI::toString).collect(Collectors.joining(" or "))
-                + "; specify a running server with --api, or, without a cluster, start one with: bin/latchkey dev";
+    static String cannotConnect(List<URI> requested) {
+        return "cannot connect to " + requested.stream().map(URI::toString).collect(Collectors.joining(" or "));
     }
 
     /** Describes a failed TLS handshake. */

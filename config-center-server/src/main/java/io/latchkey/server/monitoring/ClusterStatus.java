@@ -20,14 +20,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The latest status reported by each linked peer. Thread-safe. */
+/** The latest status of each peer that still reports one. Thread-safe. */
 public final class ClusterStatus implements PeerStatus {
+    /** Counted in intervals rather than by the clock, so that a pause of this server silences no peer. */
+    static final int SILENT_INTERVALS_MAX = 2;
+
     private final Supplier<EngineStatus> status;
     private final boolean signInRequired;
     private final ClockSkew clockSkew = new ClockSkew(System::nanoTime);
     private final ClusterCapacity capacity;
     private final FeatureLevels features;
     private final Map<Integer, ServerStatus> received = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> silentIntervals = new ConcurrentHashMap<>();
 
     /** @param status supplies this server's status */
     public ClusterStatus(Supplier<EngineStatus> status) {
@@ -86,6 +90,7 @@ public final class ClusterStatus implements PeerStatus {
         ServerStatus decoded = ServerStatus.decode(status);
         if (decoded != null) {
             received.put(peer, decoded);
+            silentIntervals.remove(peer);
             features.reported().put(peer, decoded.featureLevel());
             capacity.recordLimit(peer, decoded.dataBytesMax());
             Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
@@ -97,10 +102,22 @@ public final class ClusterStatus implements PeerStatus {
         }
     }
 
+    /**
+     * Forgets the peers that have stopped reporting, because the links of a frozen process stay open. The engine already
+     * detects a silent leader, whose status may be dropped while it sends a snapshot.
+     */
+    @Override
+    public void onInterval() {
+        for (int peer : received.keySet()) {
+            if (peer != leader() && silentIntervals.merge(peer, 1, Integer::sum) > SILENT_INTERVALS_MAX) {
+                onLinkDown(peer);
+            }
+        }
+    }
+
     @Override
     public void onLinkDown(int peer) {
         received.remove(peer);
-
         clockSkew.forget(peer);
     }
 
@@ -153,7 +170,7 @@ public final class ClusterStatus implements PeerStatus {
         return clockSkew;
     }
 
-    /** Returns the statuses by server ID, omitting servers that have no link or have not reported yet. */
+    /** Returns the statuses by server ID, omitting servers that have no link or do not report. */
     public Map<Integer, ServerStatus> all() {
         return new TreeMap<>(received);
     }

@@ -63,6 +63,7 @@ final class PeerLinkRegistry {
 
     /** Sends this server's status to all peers. */
     void sendStatus() {
+        status.onInterval();
         byte[] own = status.localStatus();
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);

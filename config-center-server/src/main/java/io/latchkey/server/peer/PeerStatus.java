@@ -44,6 +44,9 @@ public interface PeerStatus {
     /** Returns this server's current status, of at most {@link #BYTES_MAX} bytes. */
     byte[] localStatus();
 
+    /** Called once per status interval. */
+    default void onInterval() {}
+
     /** @param status the status as received, possibly malformed */
     void onStatus(int peer, byte[] status);
 

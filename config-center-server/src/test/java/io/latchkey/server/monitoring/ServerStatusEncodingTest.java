@@ -74,6 +74,23 @@ class ServerStatusEncodingTest {
     }
 
     @Test
+    void a_linked_peer_is_forgotten_while_it_reports_nothing() {
+        ServerState state = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 7, 2);
+        EngineStatus own = EngineStatus.unmeasured(state, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
+        ClusterStatus cluster = new ClusterStatus(() -> own);
+        List.of(2, 3, 4).forEach(peer -> cluster.onStatus(peer, LEADER.encode()));
+        for (int i = 0; i <= ClusterStatus.SILENT_INTERVALS_MAX; i++) {
+            assertThat(cluster.all()).containsOnlyKeys(2, 3, 4);
+            cluster.onStatus(4, LEADER.encode());
+            cluster.onInterval();
+        }
+        assertThat(cluster.all()).as("the leader, and the peer that reports").containsOnlyKeys(2, 4);
+        cluster.onStatus(3, LEADER.encode());
+        cluster.onInterval();
+        assertThat(cluster.all()).containsOnlyKeys(2, 3, 4);
+    }
+
+    @Test
     void unknown_fields_from_a_newer_release_are_ignored() {
         JsonObject newer = new JsonObject(Buffer.buffer(LEADER.encode())).put("weather", "fine");
         assertThat(ServerStatus.decode(newer.toBuffer().getBytes())).isEqualTo(LEADER);

@@ -7,11 +7,13 @@ import io.latchkey.server.monitoring.ReplicationLag;
 import io.latchkey.server.monitoring.ServerStatus;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.LearnerStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class ServerList {
     private static final String UP = "up";
     private static final String SYNCHRONIZING = "synchronizing";
     private static final String DOWN = "down";
+    private static final String UNKNOWN = "UNKNOWN";
     private static final String NO_MEMBER = "NONE";
 
     private final QuorumConfig config;
@@ -38,18 +41,24 @@ final class ServerList {
         Map<Integer, ServerStatus> statuses = cluster.all();
         ServerList list = new ServerList(config);
         ServerState state = status.state();
-        config.ids().forEach(id -> list.put(id, "UNKNOWN", DOWN, null));
-        statuses.forEach((id, serverStatus) -> list.put(
-                id,
-                serverStatus.role().name(),
-                serverStatus.serving() ? UP : SYNCHRONIZING,
-                serverStatus.diskHangs() ? null : serverStatus.committedZxid()));
+        config.ids().forEach(id -> list.put(id, UNKNOWN, DOWN, null));
+        int leader = state.leader() > 0 ? state.leader() : newestLeader(statuses);
+        statuses.forEach((id, peer) -> {
+            // A peer's status can predate the last election.
+            boolean deposed = peer.role() == Role.LEADING && id != leader;
+            list.put(
+                    id,
+                    deposed ? UNKNOWN : peer.role().name(),
+                    peer.serving() && !deposed ? UP : SYNCHRONIZING,
+                    peer.diskHangs() ? null : peer.committedZxid());
+        });
         for (LearnerStatus learner : status.learners()) {
-            if (!learner.linked() && config.member(learner.serverId()) == null) {
-                continue; // This server has left the cluster.
+            int id = learner.serverId();
+            if (learner.linked() && statuses.containsKey(id)) {
+                list.put(id, "FOLLOWING", learner.upToDate() ? UP : SYNCHRONIZING, learner.ackedZxid());
+            } else if (config.member(id) != null) {
+                list.put(id, UNKNOWN, DOWN, learner.ackedZxid());
             }
-            String how = !learner.linked() ? DOWN : learner.upToDate() ? UP : SYNCHRONIZING;
-            list.put(learner.serverId(), "FOLLOWING", how, learner.ackedZxid());
         }
         list.put(
                 state.serverId(),
@@ -67,6 +76,15 @@ final class ServerList {
         JsonArray array = new JsonArray();
         list.servers.values().forEach(array::add);
         return array;
+    }
+
+    /** Returns the peer that claims to lead in the highest epoch, or -1. */
+    private static int newestLeader(Map<Integer, ServerStatus> statuses) {
+        return statuses.entrySet().stream()
+                .filter(peer -> peer.getValue().role() == Role.LEADING)
+                .max(Comparator.comparingLong(peer -> peer.getValue().epoch()))
+                .map(Map.Entry::getKey)
+                .orElse(-1);
     }
 
     static JsonObject addLag(JsonObject server, ReplicationLag lag) {
