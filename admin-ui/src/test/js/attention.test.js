@@ -22,6 +22,7 @@ const down = [server({ state: 'down' })];
 /** @type {[name: string, status: Partial<Status>, work: Partial<Work>, header: string][]} */
 const CASES = [
   ['nothing', {}, {}, 'ok serving'],
+  ['a serving server that lags', { servers: [server({ behindSeconds: 2 })] }, {}, 'warn behind 1'],
   ['a rejected value', {}, { rejected }, 'bad attention 1'],
   ['a crash, a rejected value and a warning', warned('clock'), { crashes, rejected }, 'bad attention 3'],
   ['a gray release', {}, { grayReleases }, 'ok serving'],

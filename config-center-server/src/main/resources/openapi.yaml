@@ -247,7 +247,7 @@ paths:
       tags: [configuration]
       operationId: listDeletedKeys
       x-permission: read NS/KEY
-      summary: List deleted keys that can be restored, most recently deleted first
+      summary: List deleted keys, most recently deleted first
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
@@ -258,7 +258,7 @@ paths:
         - $ref: "#/components/parameters/After"
       responses:
         "200":
-          description: The deletions. Roll back to the preceding version to restore a key
+          description: The deletions. Roll back to the preceding version to restore a `restorable` key
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DeletedKeys"}
@@ -2534,12 +2534,12 @@ paths:
       tags: [cluster]
       operationId: listLocks
       x-permission: "read lock:"
-      summary: List locks and elections with their holders and waiters
+      summary: List locks, semaphores and elections with their holders and waiters
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: path
           in: query
-          description: Return only the lock or the Curator LeaderLatch at this path. If the list is empty, see `layout`
+          description: Return only the lock, semaphore or Curator LeaderLatch at this path. If the list is empty, see `layout`
           schema: {type: string}
         - name: token
           in: query
@@ -2669,8 +2669,9 @@ paths:
       x-permission: "administer lock:NAME"
       summary: Force-release a lock, or remove a waiter from its queue
       description: >-
-        The holder is notified of the loss, and the next waiter acquires the lock immediately. The previous holder
-        keeps working until it receives the notification. The same transaction records the author and reason.
+        Ends one hold or wait. A waiter can acquire the lock immediately, while the previous holder keeps working until
+        it is notified. An entry with `closesSession` is removed by closing its session, which also requires the
+        `administer` permission on the server or on all ephemeral znodes of the session.
       parameters:
         - $ref: "#/components/parameters/RequiredAuthor"
       requestBody:
@@ -2693,7 +2694,14 @@ paths:
           description: Released
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/ForcedRelease"}
+              schema:
+                allOf:
+                  - $ref: "#/components/schemas/ForcedRelease"
+                  - type: object
+                    required: [sessionClosed, otherHolders]
+                    properties:
+                      sessionClosed: {type: boolean, description: "True if the entry's session was closed, with all of its locks and ephemeral znodes"}
+                      otherHolders: {type: integer, description: "Number of other holders that held the lock before, and still hold it"}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/locks/clear:
@@ -4322,7 +4330,13 @@ components:
         next: {$ref: "#/components/schemas/Next"}
         keys:
           type: array
-          items: {$ref: "#/components/schemas/Change"}
+          items:
+            allOf:
+              - $ref: "#/components/schemas/Change"
+              - type: object
+                required: [restorable]
+                properties:
+                  restorable: {type: boolean, description: False if the history no longer retains the deleted value}
     Audience:
       type: object
       description: Gray release rules. An instance must match all of them
@@ -5243,7 +5257,7 @@ components:
         address: {type: string, description: Peer address}
         clients: {type: [string, "null"], description: "Client address, if known"}
         role: {$ref: "#/components/schemas/Role"}
-        state: {type: string, enum: [up, synchronizing, down], description: down means that this server has no connection to it}
+        state: {type: string, enum: [up, synchronizing, down], description: "down means that this server has no connection to it, or has not received its status for 2 to 3 seconds"}
         ackedZxid: {type: [string, "null"], description: Everything up to this zxid is durable on that server}
         readOnly: {type: boolean, description: The server's disk is nearly full. Absent if not reported}
         diskHangs: {type: boolean, description: A journal write on the server has stalled. Absent if not reported}
@@ -5336,7 +5350,8 @@ components:
       required: [entry, mode, session, token, sinceMs, owner]
       properties:
         entry: {type: string, description: Name of the entry's znode}
-        mode: {type: string, enum: [MUTEX, READER, WRITER, DELAY], description: "DELAY is the tombstone of a former holder, retained for its lock-delay or minimum hold"}
+        closesSession: {type: boolean, description: "Present if a forced release closes the session, because a client such as Curator or kazoo would not notice otherwise"}
+        mode: {type: string, enum: [MUTEX, READER, WRITER, PERMIT, DELAY], description: "DELAY is the tombstone of a former holder, retained for its lock-delay or minimum hold"}
         minHoldUntilMs: {$ref: "#/components/schemas/Moment", description: "End of the minimum hold, from the leader's clock. Absent if there is none"}
         session: {$ref: "#/components/schemas/SessionId"}
         token: {$ref: "#/components/schemas/Zxid", description: "The fencing token, once the lock is granted"}
@@ -5441,10 +5456,10 @@ components:
             type: object
             required: [path, name, kind, held, holders, waiting, queue]
             properties:
-              path: {type: string, description: Path of the znode whose children form the queue. Identifies the lock}
+              path: {type: string, description: "Path of the znode whose children form the queue, or of the semaphore"}
               name: {type: string}
-              kind: {type: string, enum: [LOCK, ELECTION, OTHER]}
-              held: {type: integer, description: Number of holders. Greater than one only for shared locks}
+              kind: {type: string, enum: [LOCK, ELECTION, SEMAPHORE, OTHER]}
+              held: {type: integer, description: "Number of holders, or of a semaphore's held permits"}
               holders:
                 type: array
                 items: {$ref: "#/components/schemas/LockHolder"}
@@ -5504,6 +5519,7 @@ components:
         name: {type: string}
         token: {$ref: "#/components/schemas/Zxid"}
         entry: {type: string, description: "Name of the waiting entry, which a forced release can remove"}
+        closesSession: {type: boolean, description: Present if removing the waiting entry closes its session}
         held: {type: boolean, description: False if the next session does not hold this lock but is a writer queued ahead of this reader}
     Deadlocks:
       allOf:

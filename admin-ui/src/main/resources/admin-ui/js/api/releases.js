@@ -47,6 +47,7 @@ export const publishRelease = (ns, request, signal) => call('POST', releasesPath
  * Fails if any of the releases would exceed a limit. Does not modify data.
  * @param {string} ns
  * @param {{key: string, after: Content|null}[][]} parts the changes of each release
+ * @return {Promise<import('./types.js').Result<'preflight'>>}
  */
 export const preflight = (ns, parts) =>
   call('POST', `${namespacePath(ns)}/preflight`, json({

@@ -7,7 +7,7 @@ import { isText } from '../logic/draft.js';
 import { formatOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { hasConflictMarkers } from '../logic/merge.js';
-import { isMergeable, mergeStep } from '../logic/plan.js';
+import { isMergeable, mergeStep, splitIntoReleases } from '../logic/plan.js';
 import { subscribe } from '../stream/subscribe.js';
 import { Acknowledge } from './recipients.js';
 import { rolloutName } from './rollout-summary.js';
@@ -29,6 +29,27 @@ export function ValueWarnings({ steps }) {
   const marked = steps.some(({ after }) => after && isText(after) && hasConflictMarkers(after.value));
   return html`${binary && html`<div class="banner warn" role="alert">${t('publish.bytes')}</div>`}
     ${marked && html`<${Acknowledge} name="marked" text=${t('publish.marked')} label=${t('publish.marked.go')} />`}`;
+}
+
+/** Warns if the server predicts that deleted keys could not be restored. @param {{ns: string, steps: Step[]}} props */
+export function DeletionWarning({ ns, steps }) {
+  const [losses, setLosses] = useState(/** @type {string[]} */ ([]));
+  useEffect(() => {
+    const deletions = steps.filter(step => step.before && !step.after);
+    let isCurrent = true;
+    setLosses([]);
+    if (deletions.length) {
+      api.preflight(ns, splitIntoReleases(deletions)).then(
+        report => isCurrent && setLosses(report.irreversible),
+        () => {}, // Publishing reports why the deletion is rejected.
+      );
+    }
+    return () => {
+      isCurrent = false;
+    };
+  }, [ns, steps]);
+  const text = t('remove.final', { reasons: losses.join('; ') });
+  return losses.length > 0 && html`<div class="banner warn" role="alert">${text}</div>`;
 }
 
 /** @param {{warnings: Warning[]}} props */

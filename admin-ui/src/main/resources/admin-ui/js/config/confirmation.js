@@ -6,7 +6,7 @@ import { usePermission } from '../hooks/permission.js';
 import { formatNumber, t } from '../i18n.js';
 import { needsDiff, splitIntoReleases } from '../logic/plan.js';
 import { AudiencePicker } from './audience-picker.js';
-import { LateChanges, useConcurrentChange, ValueWarnings, WorkWarnings } from './change-warnings.js';
+import { DeletionWarning, LateChanges, useConcurrentChange, ValueWarnings, WorkWarnings } from './change-warnings.js';
 import { closeChange } from './change.js';
 import { useConfirmation } from './confirmation-state.js';
 import { colorOf, namespaceOf, namespaces } from './namespaces.js';
@@ -107,6 +107,7 @@ function Warnings({ change, state }) {
     <div class="change-warnings" tabindex="0" role="group" aria-label=${t('change.warnings')}>
       ${change.whole && !ns.includes('/') && html`<${PartialReadWarning} ns=${ns} message=${t('change.partial', { ns })} />`}
       <${ValueWarnings} steps=${chosen} />
+      ${!ns.includes('/') && html`<${DeletionWarning} ns=${ns} steps=${chosen} />`}
       ${partial && html`<${Acknowledge} name="partial" text=${partial} />`}
       ${
         late.length > 0 &&

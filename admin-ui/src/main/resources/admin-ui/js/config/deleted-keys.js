@@ -21,6 +21,6 @@ export function DeletedKeys({ ns, mayWrite }) {
         <th><span class="unseen">${t('deleted.restore')}</span></th></tr></thead>
       <tbody>${answer.keys.map(gone => html`<tr key=${gone.key}><td class="long" title=${escapeInvisible(gone.key)}><a href=${link('config', ns, gone.key)}><${KeyName} name=${gone.key} /></a></td>
         <td><${Age} ms=${gone.timeMs} /></td><td>${gone.author}</td><td>${gone.comment}</td>
-        <td class="row-actions">${mayWrite && html`<button type="button" class="plain" aria-label=${`${t('deleted.restore')} ${gone.key}`} onClick=${() => restore(gone)}>${t('deleted.restore')}</button>`}</td></tr>`)}</tbody></table>
+        <td class="row-actions">${gone.restorable === false ? html`<span class="quiet">${t('deleted.gone')}</span>` : mayWrite && html`<button type="button" class="plain" aria-label=${`${t('deleted.restore')} ${gone.key}`} onClick=${() => restore(gone)}>${t('deleted.restore')}</button>`}</td></tr>`)}</tbody></table>
   </section><${ListState} ...${list} />`;
 }

@@ -8,7 +8,7 @@ import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { stateOf } from '../logic/health.js';
 import { formatZxid } from '../logic/zxid.js';
-import { toast, watchCluster } from '../state.js';
+import { clusterError, toast, watchCluster } from '../state.js';
 
 const COLUMNS = ['server', 'role', 'state', 'acked', 'weight', 'address'];
 /** The placeholder peer address of a server that has no peers. */
@@ -25,13 +25,15 @@ export function Servers({ status }) {
   /** Captures the displayed membership version, on which the change is conditional. */
   const open = (kind, server) => setDialog({ kind, server, version: status.membersVersion });
   const administer = usePermission('administer', 'server').allowed;
+  // While this server does not respond, its last report says nothing about the present.
+  const servers = clusterError.value ? status.servers.map(s => ({ ...s, role: 'UNKNOWN', state: 'unknown' })) : status.servers;
   return html`
     <div class="heading"><h2>${t('servers.title')}</h2>
       ${administer && html`<button type="button" onClick=${() => open('add')}>${t('servers.add')}</button>`}</div>
     <div class="scroll" tabindex="0" role="group" aria-label=${t('servers.title')}><table>
       <thead><tr>${COLUMNS.map(x => html`<th scope="col" title=${x === 'acked' ? t('servers.acked.long') : undefined}>${t(`servers.${x}`)}</th>`)}
         <th scope="col"><span class="unseen">${t('servers.actions')}</span></th></tr></thead>
-      <tbody>${status.servers.map(s => html`<tr key=${s.serverId}>
+      <tbody>${servers.map(s => html`<tr key=${s.serverId}>
         <th scope="row">${s.serverId}${s.serverId === status.serverId ? ` (${t('servers.this')})` : ''}</th>
         <td>${role(s)}${s.kind === 'NONE' ? html` <span class="quiet">${t('servers.nomember')}</span>` : ''}</td>
         <td><span class="badge ${badge(stateOf(s))}">${t(`server.${stateOf(s)}`)}</span></td>

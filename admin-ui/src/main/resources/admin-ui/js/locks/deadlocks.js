@@ -6,6 +6,7 @@ import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { shortNames, withOwnerLabels } from '../logic/instance-names.js';
 import { link } from '../state.js';
+import { actionOn } from './remove-entry-dialog.js';
 import { TableHead } from './shared.js';
 import { DeadlockSummary } from './summaries.js';
 
@@ -21,14 +22,15 @@ function CycleDiagram({ cycle }) {
 /** @param name the waiter @param next the client that waits for this waiter's lock */
 function WaitRow({ one, name, next, answer, at, onTake }) {
   const { waitsFor } = one;
-  const take = () => onTake({ lock: waitsFor, entry: { entry: waitsFor.entry, token: waitsFor.token, owner: one.owner, session: one.session }, held: false });
+  const take = () => onTake({ lock: waitsFor, entry: { ...waitsFor, owner: one.owner, session: one.session }, held: false });
+  const action = t(`locks.${actionOn(waitsFor, false)}`);
   return html`<tr><th scope="row" title=${`${nameOf(one)} ${one.session}`}>${name}</th>
-    <td data-label=${t('locks.deadlocks.holds')}><a class="mono" href=${link('locks', one.holds.path)}>${one.holds.name}</a></td>
+    <td data-label=${t('locks.deadlocks.holds')}><a class="mono" href=${link('locks', one.holds.path)}>${one.holds.name}</a>${!one.holds.held && html` <span class="badge flat">${t('deadlock.ahead')}</span>`}</td>
     <td data-label=${t('locks.deadlocks.waits')}><a class="mono" href=${link('locks', waitsFor.path)}>${waitsFor.name}</a></td>
     <td><${Age} ms=${one.sinceMs} now=${answer.nowMs} at=${at} /></td>
-    <td>${t('deadlock.frees', { owner: next, waiter: name, name: one.holds.name })}</td>
+    <td>${t(waitsFor.closesSession ? 'deadlock.frees.now' : 'deadlock.frees', { owner: next, waiter: name, name: one.holds.name })}</td>
     <td class="row-actions">${onTake && waitsFor.entry && html`<button type="button" class="danger" onClick=${take}
-      aria-label=${`${t('locks.dequeue')} ${nameOf(one)}`}>${t('locks.dequeue')}…</button>`}</td></tr>`;
+      aria-label=${`${action} ${nameOf(one)}`}>${action}…</button>`}</td></tr>`;
 }
 
 /** Either the certain or the possible deadlocks, with a banner. */

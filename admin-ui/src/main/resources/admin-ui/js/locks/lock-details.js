@@ -11,11 +11,12 @@ import { withOwnerLabels } from '../logic/instance-names.js';
 import { link, route, setQuery, useTitle } from '../state.js';
 import { LastRenewal } from './last-renewal.js';
 import { LockHistory } from './lock-history.js';
-import { RemoveEntryDialog } from './remove-entry-dialog.js';
+import { actionOn, RemoveEntryDialog } from './remove-entry-dialog.js';
 import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 import { LockSummary } from './summaries.js';
 
 function EntryRow({ place, entry, session, held, answer, at, onTake }) {
+  const action = actionOn(entry, held);
   return html`<tr>
     <td>${place}</td>
     <td>${t(`locks.mode.${entry.mode === 'DELAY' && entry.minHoldUntilMs ? 'MIN_HOLD' : entry.mode}`)}<${MinHold} entry=${entry} answer=${answer} at=${at} /></td>
@@ -26,8 +27,26 @@ function EntryRow({ place, entry, session, held, answer, at, onTake }) {
     <td data-label=${t('locks.since.long')}><${Age} ms=${entry.sinceMs} now=${answer.nowMs} at=${at} /></td>
     <td data-label=${t('locks.granted.long')}>${held ? html`<${HeldSince} entry=${entry} answer=${answer} at=${at} />` : '–'}</td>
     <td class="row-actions">${onTake && html`<button type="button" class=${held ? 'plain danger' : 'plain'} onClick=${onTake}
-      aria-label=${t(held ? 'locks.take.of' : 'locks.dequeue.of', { owner: entry.owner || entry.session })}>${t(held ? 'locks.take' : 'locks.dequeue')}…</button>`}</td>
+      aria-label=${t(`locks.${action}.of`, { owner: entry.owner || entry.session })}>${t(`locks.${action}`)}…</button>`}</td>
   </tr>`;
+}
+
+/** A path has two if a lock and a semaphore share a name. */
+function Queue({ lock, sessions, answer, at, onTake }) {
+  const holders = withOwnerLabels(lock.holders, sessions);
+  const row = (entry, place, held) => html`<${EntryRow} key=${entry.entry} place=${place} entry=${entry} session=${sessions.get(entry.session)} held=${held} answer=${answer} at=${at}
+    onTake=${onTake && (() => onTake({ lock, entry, held }))} />`;
+  return html`<${LockSummary} lock=${lock} holders=${holders} now=${answer.nowMs} />
+    <section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
+      <table class="stacked">
+        <${TableHead} names=${['place', 'mode', 'owner', 'session', 'token', 'since.long', 'granted.long']} last=${t('locks.actions')} />
+        <tbody>
+          ${holders.map(e => row(e, html`<span class="badge ok">${t('locks.holds')}</span>`, true))}
+          ${withOwnerLabels(lock.queue, sessions).map((e, i) => row(e, formatNumber(i + 1), false))}
+        </tbody>
+      </table>
+      ${lock.waiting > lock.queue.length && html`<p class="quiet">${t('locks.more', { n: formatNumber(lock.waiting) })}</p>`}
+    </section>`;
 }
 
 export function LockDetails({ path }) {
@@ -36,7 +55,7 @@ export function LockDetails({ path }) {
   const { answer, at, error, refresh } = usePolled(() => api.lock(path), 1, [path]);
   const sessions = useSessions();
   const lock = answer?.locks[0];
-  const asked = route.value.query.get('take') && mayTake && lock?.holders[0];
+  const asked = route.value.query.get('take') && mayTake && lock?.held === 1 && lock.holders[0];
   useEffect(() => {
     if (!asked) return;
     setTaking({ lock, entry: withOwnerLabels([asked], sessions)[0], held: true });
@@ -44,24 +63,12 @@ export function LockDetails({ path }) {
   }, [Boolean(asked)]);
   useTitle(lock?.name ?? path, t('locks.title'));
   if (!answer) return html`<${PagePlaceholder} title=${path} error=${error} />`;
-  const row = (entry, place, held) => html`<${EntryRow} key=${entry.entry} place=${place} entry=${entry} session=${sessions.get(entry.session)} held=${held} answer=${answer} at=${at}
-    onTake=${mayTake && (() => setTaking({ lock, entry, held }))} />`;
   return html`<div class="page">
     <p><a href="#/locks">${t('locks.back')}</a></p>
     <h1><span class="mono">${lock ? lock.name : path}</span>${lock && html`<${LockKind} lock=${lock} />`}</h1>
-    ${lock && html`<${LockSummary} lock=${lock} holders=${withOwnerLabels(lock.holders, sessions)} now=${answer.nowMs} />`}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    <section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
-      ${!lock && html`<p class="empty">${t('locks.unused')}</p>`}
-      ${lock && html`<table class="stacked">
-        <${TableHead} names=${['place', 'mode', 'owner', 'session', 'token', 'since.long', 'granted.long']} last=${t('locks.actions')} />
-        <tbody>
-          ${withOwnerLabels(lock.holders, sessions).map(e => row(e, html`<span class="badge ok">${t('locks.holds')}</span>`, true))}
-          ${withOwnerLabels(lock.queue, sessions).map((e, i) => row(e, formatNumber(i + 1), false))}
-        </tbody>
-      </table>`}
-      ${lock && lock.waiting > lock.queue.length && html`<p class="quiet">${t('locks.more', { n: formatNumber(lock.waiting) })}</p>`}
-    </section>
+    ${!lock && html`<section class="panel"><p class="empty">${t(answer.layout === 'UNKNOWN' ? 'locks.unknown' : 'locks.unused')}</p></section>`}
+    ${answer.locks.map(one => html`<${Queue} key=${one.kind} lock=${one} sessions=${sessions} answer=${answer} at=${at} onTake=${mayTake && setTaking} />`)}
     <${LockHistory} path=${path} />
     ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)}
       onDone=${() => { setTaking(null); refresh(); }} />`}

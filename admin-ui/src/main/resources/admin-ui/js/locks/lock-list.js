@@ -39,8 +39,9 @@ function Row({ lock, answer, at, onTake }) {
     <td>${first && html`<${HeldSince} entry=${first} answer=${answer} at=${at} /><${MinHold} entry=${first} answer=${answer} at=${at} />`}</td>
     <td data-label=${t('locks.waiting')}><${Waiting} lock=${lock} /></td>
     <${TokenCell} token=${first?.token} />
-    <td class="row-actions">${first && onTake && html`<button type="button" class="plain danger" aria-label=${`${t('locks.release')} ${lock.name}`}
-      onClick=${() => onTake({ lock, entry: first, held: true })}>${t('locks.release')}</button>`}</td>
+    <td class="row-actions">${first && onTake && (lock.held > 1 ? html`<a href=${link('locks', lock.path)}>${t('locks.take.choose')}</a>`
+      : html`<button type="button" class="plain danger" aria-label=${`${t('locks.release')} ${lock.name}`}
+        onClick=${() => onTake({ lock, entry: first, held: true })}>${t('locks.release')}</button>`)}</td>
   </tr>`;
 }
 
@@ -76,7 +77,7 @@ function Table({ answer, at, filter, sessions, onTake }) {
   return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
     ${shown.length > 0 && html`<table id="locks" class="stacked">
       <${TableHead} names=${['name', 'holder', 'since.held', 'waiting', 'token']} last=${t('locks.actions')} />
-      <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
+      <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path + lock.kind} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
     </table>`}
     ${filter && !shown.length && html`<p class="quiet">${t('locks.filter.none')}</p>`}
     ${filter && html`<${FreeLocks} filter=${filter} shown=${shown} />`}

@@ -3,10 +3,9 @@ import { html } from '../../vendor/ui.js';
 import { Age, clock } from '../components/age.js';
 import { formatDuration, formatRecent, t } from '../i18n.js';
 
-export const LockKind = ({ lock }) => {
-  if (lock.kind === 'ELECTION') return html` <span class="badge flat">${t('locks.election')}</span>`;
-  return lock.kind === 'OTHER' ? html` <span class="badge flat">${t('locks.other')}</span>` : null;
-};
+const KINDS = { ELECTION: 'locks.election', SEMAPHORE: 'locks.semaphore', OTHER: 'locks.other' };
+
+export const LockKind = ({ lock }) => lock.kind in KINDS && html` <span class="badge flat">${t(KINDS[lock.kind])}</span>`;
 
 /** @param names message keys, without the `locks.` prefix @param last heading of the actions column */
 export const TableHead = ({ names, last }) => html`<thead><tr>

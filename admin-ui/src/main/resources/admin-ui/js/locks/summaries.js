@@ -3,6 +3,7 @@ import { html } from '../../vendor/ui.js';
 import { formatDuration, formatNumber, t } from '../i18n.js';
 
 function holderText({ lock, holders, now }) {
+  if (lock.kind === 'SEMAPHORE') return t('locks.told.permits', { n: formatNumber(lock.held) });
   if (lock.held > 1) return t('locks.told.several', { n: formatNumber(lock.held) });
   const [first] = holders;
   if (!first) return t('locks.told.nobody');

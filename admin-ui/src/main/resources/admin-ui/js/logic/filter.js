@@ -11,7 +11,7 @@ export function matches(wanted, ...texts) {
 export const matchesAllWords = (words, ...texts) => words.split(/\s+/).every(word => matches(word, ...texts.map(text => text ?? '')));
 
 /** @typedef {{owner?: string, session: string, token?: string, place?: number}} Entry a holder or waiter */
-/** @typedef {{path: string, name: string, holders: Entry[], queue: Entry[]}} Lock */
+/** @typedef {{path: string, name: string, kind?: string, holders: Entry[], queue: Entry[]}} Lock */
 
 /**
  * Returns the locks whose name, holder, waiter or fencing token matches. Each queue is trimmed to its first entries and its matches.

@@ -1,7 +1,7 @@
 // Derives the state of the servers from the cluster status.
 /** @import { Schema } from '../api/types.js' */
 
-/** @typedef {Pick<Schema<'Server'>, 'serverId'|'kind'|'role'|'state'|'readOnly'>} Server */
+/** @typedef {Pick<Schema<'Server'>, 'serverId'|'kind'|'role'|'state'|'readOnly'|'behindSeconds'|'diskHangs'>} Server */
 /** @typedef {Pick<Schema<'Cluster'>, 'serving'|'readOnly'|'attention'|'warnings'> & {servers: Server[]}} Status */
 /** `word` completes a `health.` message key. @typedef {{level: 'ok'|'warn'|'bad'|'flat', word: string, values: Record<string, string|number>}} Verdict */
 
@@ -9,11 +9,14 @@
 export const verdictOf = (level, word, values = {}) => ({ level, word, values });
 
 /**
- * The API reports a server without a leader as synchronizing, although it has nothing to catch up with.
+ * The API reports a server without a leader as synchronizing, although it has nothing to catch up with, and a serving
+ * server as up, even if it falls behind.
  * @param {Server} server
  */
-export const stateOf = server =>
-  server.state === 'synchronizing' && server.role === 'LOOKING' ? 'leaderless' : server.state;
+export function stateOf({ state, role, behindSeconds, diskHangs }) {
+  if (state === 'synchronizing' && role === 'LOOKING') return 'leaderless';
+  return state === 'up' && (behindSeconds || diskHangs) ? 'synchronizing' : state;
+}
 
 /** Returns the problems of cluster members, worst first. @param {Status} status @return {Verdict[]} */
 export function memberProblems(status) {

@@ -14,6 +14,7 @@ import { Servers } from '../home/servers.js';
 import { Timeline } from '../home/timeline.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
+import { stateOf } from '../logic/health.js';
 import { cluster, health, useTitle } from '../state.js';
 
 const ICONS = { ok: 'applied', warn: 'warning', bad: 'error', flat: 'server' };
@@ -22,7 +23,7 @@ const NAMESPACES_S = 5;
 function HealthHeading({ status }) {
   const { level, word, values } = health.value;
   const members = status.servers.filter(s => s.kind !== 'NONE');
-  const up = members.filter(s => s.state === 'up').length;
+  const up = members.filter(s => stateOf(s) === 'up').length;
   const text = level === 'bad' ? t(`health.${word}`, values) : t('home.servers', { up: formatNumber(up), all: formatNumber(members.length) });
   return html`<h1 class="verdict ${level}"><${Icon} name=${ICONS[level]} /><span>${text}${level !== 'bad' && status.leader > 0
     && t('home.leads', { id: status.leader })}</span></h1>`;

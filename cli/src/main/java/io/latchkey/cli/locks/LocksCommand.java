@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -145,10 +146,10 @@ public final class LocksCommand extends ApiCommand {
         } else if (deadlocks) {
             return deadlocks(client().get("/locks/deadlocks"));
         }
-        String address = address();
         if (forcing.wanted) {
-            return forceRelease(address);
+            return forceRelease();
         }
+        String address = address(limit);
         if (!watch) {
             print(client().get(address));
             return HISTORY.equals(name) && !asJson()
@@ -184,26 +185,45 @@ public final class LocksCommand extends ApiCommand {
         return wanted.startsWith("/") ? wanted : (election ? "/elections/" : "/locks/") + wanted;
     }
 
-    private CommandResult forceRelease(String address) throws InterruptedException {
-        JsonNode answer = client().get(address);
-        JsonNode lock = answer.path("locks").path(0);
-        if (lock.isMissingNode()) {
+    private CommandResult forceRelease() throws InterruptedException {
+        JsonNode answer = client().get(address(1_000)); // --limit must not hide a holder.
+        JsonNode locks = answer.path("locks");
+        if (locks.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, describeEmpty(answer));
-        } else if (isLeaderLatch(answer)) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "'" + name + "' is a Curator LeaderLatch, whose leader would not notice a forced release; stop the"
-                            + " leader or close its session instead");
         }
-        JsonNode entry = forcing.choose(lock, String.valueOf(name));
-        String description = holder(entry) + " (token " + entry.path("token").asText() + ")";
+        List<JsonNode> holders = entries(locks, "holders");
+        JsonNode entry = forcing.choose(holders, entries(locks, "queue"), String.valueOf(name));
+        boolean holds = holders.contains(entry);
+        String who = holder(entry) + " (token " + entry.path("token").asText() + ")";
         if (!forcing.confirmed) {
-            confirm("force-release " + name + ", held by " + description
-                    + "? The next waiter acquires it immediately, even if the holder is still running.");
+            confirm((holds
+                            ? "force-release the hold of " + who + " on " + name
+                                    + "? A waiter can acquire it immediately, even if the holder is still running."
+                            : "remove " + who + " from the queue of " + name + "?")
+                    + (entry.path("closesSession").asBoolean()
+                            ? " This closes its session, with all of its locks and ephemeral znodes, because a ZooKeeper"
+                                    + " client would not notice otherwise."
+                            : ""));
         }
-        JsonNode done = forcing.send(client(), lock, entry);
+        JsonNode done = forcing.send(client(), locks.path(0), entry, !holds);
+        int others = done.path("otherHolders").asInt();
+        String text;
+        if (!holds) {
+            text = "removed " + who + " from the queue of " + name;
+        } else if (others > 0) {
+            text = "force-released the hold of " + who + ", which may still be running; " + name + " still has "
+                    + others + (others == 1 ? " other holder" : " other holders");
+        } else {
+            text = "force-released " + name + "; the previous holder " + who + " may still be running";
+        }
         return new CommandResult(
-                done, "force-released " + name + "; the previous holder " + description + " may still be running");
+                done, text + (done.path("sessionClosed").asBoolean() ? "; its session was closed" : ""));
+    }
+
+    private static List<JsonNode> entries(JsonNode locks, String side) {
+        return locks.valueStream()
+                .flatMap(lock -> lock.path(side).valueStream())
+                .toList();
     }
 
     private String describeEmpty(JsonNode answer) {
@@ -217,12 +237,12 @@ public final class LocksCommand extends ApiCommand {
         return answer.path("layout").asText().equals("LEADER_LATCH");
     }
 
-    private String address() {
+    private String address(int max) {
         String wanted = name;
         if (wanted == null) {
-            return "/locks?places=1&order=" + order + "&limit=" + limit;
+            return "/locks?places=1&order=" + order + "&limit=" + max;
         }
-        return "/locks?path=" + KeyName.encode(path(wanted, election)) + "&places=" + limit;
+        return "/locks?path=" + KeyName.encode(path(wanted, election)) + "&places=" + max;
     }
 
     private void again(JsonNode answer) {
@@ -246,7 +266,8 @@ public final class LocksCommand extends ApiCommand {
         } else if (isLeaderLatch(answer)) {
             printLeaderLatch(answer.path("locks").path(0), answer.path("nowMs").asLong());
         } else {
-            printOne(answer.path("locks").path(0), answer.path("nowMs").asLong());
+            answer.path("locks")
+                    .forEach(lock -> printOne(lock, answer.path("nowMs").asLong()));
         }
     }
 
@@ -262,7 +283,7 @@ public final class LocksCommand extends ApiCommand {
             table.row(
                     lock.path("name").asText(),
                     lock.path("kind").asText().toLowerCase(Locale.ROOT),
-                    holder(first)
+                    (first.isMissingNode() ? "-" : holder(first))
                             + (others > 0 ? " and " + others + " more" : "")
                             + minHold(first, answer.path("nowMs").asLong()),
                     Table.time(first.path(first.path("heldSinceMs").isNumber() ? "heldSinceMs" : "sinceMs")),
@@ -412,7 +433,7 @@ public final class LocksCommand extends ApiCommand {
                 names = "--token",
                 paramLabel = "N",
                 converter = FencingTokenConverter.class,
-                description = "Fencing token of the entry to remove, if it is a waiter or one of several readers."
+                description = "Fencing token of the entry to remove, if it is a waiter or one of several holders."
                         + " In decimal, or quoted as Java prints it.")
         private @Nullable Long token;
 
@@ -449,29 +470,26 @@ public final class LocksCommand extends ApiCommand {
         }
 
         /** Selects the entry that the options identify from an API response. */
-        JsonNode choose(JsonNode lock, String name) {
+        JsonNode choose(List<JsonNode> holders, List<JsonNode> waiters, String name) {
             Long wantedToken = token;
             if (wantedToken == null) {
-                if (lock.path("held").asInt() > 1) {
+                if (holders.size() != 1) {
                     throw new CliException(
                             ExitCode.USAGE,
-                            name + " is held by several readers; select one with --token (see latchkey locks NAME)");
+                            name + " has " + (holders.isEmpty() ? "only waiters" : "several holders")
+                                    + "; select one with --token (see latchkey locks NAME)");
                 }
-                return lock.path("holders").path(0);
+                return holders.getFirst();
             }
-            for (String side : new String[] {"holders", "queue"}) {
-                for (JsonNode entry : lock.path(side)) {
-                    if (entry.path("token").asLong() == wantedToken) {
-                        return entry;
-                    }
-                }
-            }
-            throw new CliException(
-                    ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name);
+            return Stream.concat(holders.stream(), waiters.stream())
+                    .filter(entry -> entry.path("token").asLong() == wantedToken)
+                    .findFirst()
+                    .orElseThrow(() -> new CliException(
+                            ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name));
         }
 
-        JsonNode send(ApiClient client, JsonNode lock, JsonNode entry) throws InterruptedException {
-            ObjectNode body = ApiClient.object().put("reason", reason);
+        JsonNode send(ApiClient client, JsonNode lock, JsonNode entry, boolean waiterOnly) throws InterruptedException {
+            ObjectNode body = ApiClient.object().put("reason", reason).put("waiterOnly", waiterOnly);
             body.set("path", lock.path("path"));
             body.set("entry", entry.path("entry"));
             body.set("token", entry.path("token"));

@@ -1,6 +1,5 @@
 package io.latchkey.cli.cluster;
 
-import static io.latchkey.cli.CliRun.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,10 +96,8 @@ class ServicesCommandTest {
             }
             awaitOutput(server, "candidate", "locks", "/job");
             assertThat(server.runOk("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
-            assertFails(
-                    server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes"),
-                    ExitCode.USAGE,
-                    "LeaderLatch");
+            assertThat(server.runOk("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes"))
+                    .contains("force-released /job", "its session was closed");
         }
     }
 }

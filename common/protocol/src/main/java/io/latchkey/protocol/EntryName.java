@@ -64,8 +64,8 @@ public record EntryName(String name, EntryKind kind, int sequence) {
                 || KAZOO_ENTRY.matcher(name).lookingAt();
     }
 
-    /** Returns whether Latchkey created the entry. */
-    public boolean isLatchkeys() {
+    /** Returns whether Latchkey created the entry or permit with this name. */
+    public static boolean isLatchkeys(String name) {
         return LATCHKEY_ENTRY.matcher(name).lookingAt();
     }
 

@@ -81,7 +81,8 @@ final class DeadlockBreaker {
         byte[] reason = deadlock.describe().getBytes(StandardCharsets.UTF_8);
         Request.Create record = new Request.Create(reasonPath(node.czxid()), reason, READ_ONLY, CreateMode.PERSISTENT);
         List<Request> ops = new ArrayList<>(cycleChecks(deadlock));
-        ops.addAll(ForcedReleases.deletion(tree, entry, node, record).ops());
+        ops.add(new Request.Delete(entry, node.version()));
+        ops.addAll(ForcedReleases.appending(tree, record));
         view.submit(Submission.ofServer(new Request.Multi(ops))).onComplete(done -> {
             // If this failed, the next check finds the deadlock again and retries.
             pendingDeletions.remove(victim.token());

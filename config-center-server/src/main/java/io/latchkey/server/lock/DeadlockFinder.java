@@ -100,7 +100,8 @@ final class DeadlockFinder {
     private void readQueue(String path) {
         ZNode parent = tree.node(path);
         EntryQueue queue = tree.queue(path);
-        if (parent == null || queue.size() == 0) {
+        // The first in a semaphore's queue waits too, and any one of the holders can end that wait.
+        if (parent == null || queue.size() == 0 || SemaphoreLayout.ofQueue(tree, path) != null) {
             return;
         }
         List<String> names = queue.first(Math.min(HOLDERS_MAX, queue.grantedCount()) + 1);

@@ -6,6 +6,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.TraceLogContext;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -14,16 +15,23 @@ import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
+import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Force-releases lock queue entries and records who did so and why. The deletion and its record are one transaction.
+ * An entry whose client would not notice its deletion is released by closing its session, and recorded afterwards.
  * The latest {@link #RETAINED_MAX} records are retained in the replicated tree. Confined to one event loop.
  */
 public record ForcedReleases(LocalTreeView view) {
@@ -54,6 +62,36 @@ public record ForcedReleases(LocalTreeView view) {
      */
     public record ReleaseRequest(String path, String entry, long token, String author, String from, String reason) {}
 
+    /**
+     * The requester.
+     *
+     * @param caller must be trusted
+     * @param authorizeClosing throws unless the requester may close the session with this ID
+     */
+    public record Requester(Caller caller, LongConsumer authorizeClosing) {}
+
+    /** @param otherHolders the number of holders that held the lock together with the entry, and still hold it */
+    public record Outcome(ForcedRelease.Completed done, boolean sessionClosed, long otherHolders) {}
+
+    /** The entry to release, in the lock as it was before. */
+    private record Target(ReleaseRequest order, LockQueue lock, LockQueueEntry entry) {
+        boolean held() {
+            return lock.holders().contains(entry);
+        }
+
+        boolean closesSession() {
+            return LockQueueEntry.closesSession(entry.name(), entry.session());
+        }
+
+        ForcedRelease record() {
+            return new ForcedRelease(order, entry.session(), entry.owner(), held());
+        }
+
+        Request.Create createRecord() {
+            return new Request.Create(PATH_PREFIX, record().encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
+        }
+    }
+
     /** Thrown if the entry was released, was lost or never existed. */
     public static final class NoSuchEntryException extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -76,60 +114,124 @@ public record ForcedReleases(LocalTreeView view) {
      * Force-releases the entry, or removes it from the queue if it is waiting.
      *
      * @param waiterOnly whether to fail with {@link NotWaitingException} if the entry holds the lock
-     * @param caller the requester; must be trusted
      * @return a future completed on the event loop; fails with {@link NoSuchEntryException}, {@link
      *     io.latchkey.server.replica.NotServingException}, {@link io.latchkey.server.replica.ReadOnlyException} or
      *     {@link io.latchkey.server.replica.OverloadedException}
      */
-    public Future<ForcedRelease.Completed> perform(ReleaseRequest order, boolean waiterOnly, Caller caller) {
+    public Future<Outcome> perform(ReleaseRequest order, boolean waiterOnly, Requester by) {
         TraceLogContext trace = TraceLogContext.current();
         view.catchUp();
-        return attempt(order, waiterOnly, caller, view.tree(), 1)
-                .onSuccess(done -> trace.runWith(() -> log(done.what())));
+        return attempt(order, waiterOnly, by, view.tree(), 1)
+                .onSuccess(outcome -> trace.runWith(() -> log(outcome.done().what())));
     }
 
-    private Future<ForcedRelease.Completed> attempt(
-            ReleaseRequest order, boolean waiterOnly, Caller caller, DataTree tree, int round) {
-        String entry = ZPath.child(order.path(), order.entry());
-        boolean possible = order.entry().indexOf('/') < 0 && EntryName.parse(order.entry()) != null;
-        ZNode node = possible ? tree.node(entry) : null;
-        if (node == null || node.czxid() != order.token() || !EntryQueue.isEntry(entry, node.kind())) {
+    private Future<Outcome> attempt(ReleaseRequest order, boolean waiterOnly, Requester by, DataTree tree, int round) {
+        Target target = find(tree, order);
+        if (target == null) {
             // This server may lag behind the one that listed the entry.
             return round > 1
                     ? Future.failedFuture(new NoSuchEntryException("the entry with fencing token " + order.token()
                             + " is no longer in the queue of " + order.path() + "; nothing was changed"))
-                    : view.sync().compose(synced -> attempt(order, waiterOnly, caller, synced, round + 1));
+                    : view.sync().compose(synced -> attempt(order, waiterOnly, by, synced, round + 1));
         }
-        EntryQueue queue = tree.queue(order.path());
-        String latch = LeaderLatches.latchBefore(tree, order.path(), order.entry());
-        boolean held = latch == null && queue.isGranted(order.entry());
-        if (held && waiterOnly) {
+        if (target.held() && waiterOnly) {
             return Future.failedFuture(new NotWaitingException("the entry with fencing token " + order.token()
                     + " is not waiting; it holds the lock " + order.path() + ", so nothing was changed"));
         }
-        ForcedRelease record = new ForcedRelease(
-                order, node.owner(), LockInspector.entry(order.entry(), node).owner(), held);
-        Request.Create kept =
-                new Request.Create(PATH_PREFIX, record.encode(), READ_ONLY, CreateMode.PERSISTENT_SEQUENTIAL);
-        List<Request> ops = new ArrayList<>();
-        if (!held) {
-            // Fails the transaction if the waiter acquires the lock first, so that the next attempt sees a holder.
-            String blocker = latch != null ? latch : blocker(queue, order.entry());
-            ops.add(new Request.Check(ZPath.child(order.path(), blocker), Request.ANY_VERSION));
+        Function<DataTree, Future<Outcome>> retry = newer -> attempt(order, waiterOnly, by, newer, round + 1);
+        if (!target.closesSession()) {
+            return commit(
+                    by, null, new Request.Multi(removal(tree, target)), round, retry, done -> outcome(target, done));
         }
-        ops.addAll(deletion(tree, entry, node, kept).ops());
-        return view.submit(new Submission(0, 0, caller, null, new Request.Multi(ops)))
-                .compose(committed -> {
-                    ErrorCode error = committed.result().error();
-                    if (error == ErrorCode.OK) {
-                        return Future.succeededFuture(new ForcedRelease.Completed(
-                                record, committed.zxid(), committed.txn().timeMs()));
-                    } else if (round >= ATTEMPTS_MAX) {
-                        return Future.failedFuture(
-                                new IllegalStateException("the forced release was rejected with " + error));
-                    }
-                    return attempt(order, waiterOnly, caller, committed.tree(), round + 1);
-                });
+        // A multi cannot close a session. In this order, a failure in between loses the record but not the
+        // notification.
+        by.authorizeClosing().accept(target.entry().session());
+        Request expire = new Request.ExpireSession(target.entry().session());
+        Note note = new Note(order.author(), order.reason(), 0);
+        return commit(by, note, expire, round, retry, closed -> record(target, by, closed.tree(), 1));
+    }
+
+    private Future<Outcome> record(Target target, Requester by, DataTree tree, int round) {
+        return commit(
+                by,
+                null,
+                new Request.Multi(appending(tree, target.createRecord())),
+                round,
+                newer -> record(target, by, newer, round + 1),
+                done -> outcome(target, done));
+    }
+
+    /** Submits a request, and continues with {@code retry} if a concurrent change made it fail. */
+    private Future<Outcome> commit(
+            Requester by,
+            @Nullable Note note,
+            Request request,
+            int round,
+            Function<DataTree, Future<Outcome>> retry,
+            Function<Committed, Future<Outcome>> then) {
+        return view.submit(new Submission(0, 0, by.caller(), note, request)).compose(committed -> {
+            ErrorCode error = committed.result().error();
+            if (error == ErrorCode.OK) {
+                return then.apply(committed);
+            }
+            return round < ATTEMPTS_MAX
+                    ? retry.apply(committed.tree())
+                    : Future.failedFuture(new IllegalStateException("the forced release was rejected with " + error));
+        });
+    }
+
+    private static @Nullable Target find(DataTree tree, ReleaseRequest order) {
+        return LockInspector.allAt(tree, order.path(), LockInspector.ALL_ENTRIES).stream()
+                .flatMap(lock -> lock.entries()
+                        .filter(entry -> entry.name().equals(order.entry()) && entry.token() == order.token())
+                        .map(entry -> new Target(order, lock, entry)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Future<Outcome> outcome(Target target, Committed committed) {
+        Set<LockQueueEntry> before = Set.copyOf(target.lock().holders());
+        long others = LockInspector.allAt(committed.tree(), target.lock().path(), LockInspector.ALL_ENTRIES).stream()
+                .flatMap(lock -> lock.holders().stream())
+                .filter(before::contains)
+                .map(LockQueueEntry::token)
+                .distinct()
+                .count();
+        ForcedRelease.Completed done = new ForcedRelease.Completed(
+                target.record(), committed.zxid(), committed.txn().timeMs());
+        return Future.succeededFuture(new Outcome(done, target.closesSession(), others));
+    }
+
+    /** Returns the operations that delete the entry and record it. */
+    private static List<Request> removal(DataTree tree, Target target) {
+        String path = target.lock().path();
+        String name = target.entry().name();
+        List<Request> ops = new ArrayList<>();
+        SemaphoreLayout semaphore = target.lock().kind() == QueueType.SEMAPHORE ? SemaphoreLayout.at(tree, path) : null;
+        if (semaphore != null && target.held()) {
+            // The permits of one acquisition share its token.
+            target.lock().holders().stream()
+                    .filter(permit -> permit.token() == target.entry().token())
+                    .forEach(permit -> ops.add(deletion(tree, semaphore.permits(), permit.name())));
+        } else if (semaphore != null) {
+            ops.add(deletion(tree, semaphore.queue(), name));
+        } else {
+            if (!target.held()) {
+                // Fails the transaction if the waiter acquires the lock first, so that the next attempt sees a holder.
+                String latch = LeaderLatches.latchBefore(tree, path, name);
+                String blocker = latch != null ? latch : blocker(tree.queue(path), name);
+                ops.add(new Request.Check(ZPath.child(path, blocker), Request.ANY_VERSION));
+            }
+            ops.add(deletion(tree, path, name));
+        }
+        ops.addAll(appending(tree, target.createRecord()));
+        return ops;
+    }
+
+    private static Request deletion(DataTree tree, String parent, String name) {
+        String entry = ZPath.child(parent, name);
+        return new Request.Delete(
+                entry, Objects.requireNonNull(tree.node(entry)).version());
     }
 
     /** Returns the closest preceding entry that keeps a waiter from acquiring the lock. */
@@ -148,20 +250,19 @@ public record ForcedReleases(LocalTreeView view) {
         return entry != null && entry.shared();
     }
 
-    /** Returns a request that deletes an entry and adds the record to those of its kind. */
-    static Request.Multi deletion(DataTree tree, String entry, ZNode node, Request.Create record) {
+    /** Returns the operations that add a record to those of its kind, and evict the oldest. */
+    static List<Request> appending(DataTree tree, Request.Create record) {
         String folder = ZPath.parent(record.path());
         List<Request> ops = new ArrayList<>();
         if (tree.node(folder) == null) {
             ops.add(new Request.Create(folder, null, READ_ONLY, CreateMode.PERSISTENT));
         }
-        ops.add(new Request.Delete(entry, node.stat().version()));
         ops.add(record);
         List<String> kept = names(tree, folder);
         for (String oldest : kept.subList(0, Math.max(0, kept.size() + 1 - RETAINED_MAX))) {
             ops.add(new Request.Delete(ZPath.child(folder, oldest), Request.ANY_VERSION));
         }
-        return new Request.Multi(ops);
+        return ops;
     }
 
     private static void log(ForcedRelease record) {

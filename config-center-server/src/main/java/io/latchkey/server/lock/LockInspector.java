@@ -18,10 +18,11 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lock queues in a tree: those of the Latchkey client and of any client that names its entries as Curator
+ * Reads the locks and semaphores in a tree: those of the Latchkey client and of any client that names its entries as Curator
  * does. Read-only and thread-safe.
  */
 public final class LockInspector {
@@ -32,6 +33,9 @@ public final class LockInspector {
 
     /** The maximum number of queues examined, to avoid stalling an event loop. */
     static final int EXAMINED_MAX = 200_000;
+
+    /** A limit of entries that no queue reaches. */
+    static final int ALL_ENTRIES = Integer.MAX_VALUE / 2;
 
     private static final int OWNER_BYTES_MAX = 200;
 
@@ -46,7 +50,29 @@ public final class LockInspector {
      */
     public record QueueListing(List<LockQueue> queues, int total, boolean complete) {}
 
-    private record Candidate(String path, QueueType kind, long rank) {}
+    /** A lock in use, before its entries are read. */
+    private record Candidate(String path, @Nullable SemaphoreLayout semaphore) {
+        LockQueue describe(DataTree tree, int entriesMax) {
+            return semaphore == null
+                    ? LockInspector.describe(tree, path, entriesMax)
+                    : semaphore.describe(tree, entriesMax);
+        }
+
+        int waiting(DataTree tree) {
+            return semaphore == null
+                    ? tree.queue(path).size() - tree.queue(path).grantedCount()
+                    : tree.queue(semaphore.queue()).size();
+        }
+
+        /** Returns the path of the oldest holder's znode, or null if a semaphore has only waiters. */
+        @Nullable
+        String firstHolder(DataTree tree) {
+            List<String> names = semaphore == null ? tree.queue(path).first(1) : semaphore.held(tree);
+            return names.isEmpty() ? null : ZPath.child(semaphore == null ? path : semaphore.permits(), names.get(0));
+        }
+    }
+
+    private record Ranked(Candidate lock, long rank) {}
 
     /**
      * Lists the locks in use.
@@ -63,38 +89,63 @@ public final class LockInspector {
             int entriesMax,
             Predicate<String> seen,
             ToLongBiFunction<String, ZNode> heldSinceMs) {
-        Comparator<Candidate> comparator = Comparator.comparingLong(Candidate::rank)
-                .thenComparing(Candidate::kind)
-                .thenComparing(Candidate::path);
-        PriorityQueue<Candidate> first = new PriorityQueue<>(comparator.reversed());
-        int looked = 0;
-        int unseen = 0;
-        for (String path : tree.queuePaths()) {
-            if (++looked > EXAMINED_MAX) {
-                break;
-            }
-            if (!seen.test(path)) {
-                unseen++;
+        Comparator<Ranked> comparator = Comparator.comparingLong(Ranked::rank)
+                .thenComparing(ranked -> kind(ranked.lock().path()))
+                .thenComparing(ranked -> ranked.lock().path());
+        PriorityQueue<Ranked> first = new PriorityQueue<>(comparator.reversed());
+        List<Candidate> candidates = candidates(tree);
+        int total = Math.max(0, tree.queuePaths().size() - EXAMINED_MAX);
+        for (Candidate lock : candidates) {
+            if (!seen.test(lock.path())) {
                 continue;
             }
+            total++;
             long rank = switch (order) {
                 case NAME -> 0;
-                case WAITING -> -tree.queue(path).size();
+                case WAITING -> -lock.waiting(tree);
                 case HELD -> {
-                    String holder = ZPath.child(path, tree.queue(path).first(1).get(0));
-                    yield heldSinceMs.applyAsLong(holder, Objects.requireNonNull(tree.node(holder)));
+                    String holder = lock.firstHolder(tree);
+                    yield holder == null
+                            ? Long.MAX_VALUE
+                            : heldSinceMs.applyAsLong(holder, Objects.requireNonNull(tree.node(holder)));
                 }
             };
-            first.add(new Candidate(path, kind(path), rank));
+            first.add(new Ranked(lock, rank));
             if (first.size() > queuesMax) {
                 first.poll();
             }
         }
         List<LockQueue> queues = first.stream()
                 .sorted(comparator)
-                .map(candidate -> describe(tree, candidate.path(), entriesMax))
+                .map(ranked -> ranked.lock().describe(tree, entriesMax))
                 .toList();
-        return new QueueListing(queues, tree.queuePaths().size() - unseen, looked <= EXAMINED_MAX);
+        boolean complete = Math.max(tree.queuePaths().size(), tree.leasePaths().size()) <= EXAMINED_MAX;
+        return new QueueListing(queues, total, complete);
+    }
+
+    private static List<Candidate> candidates(DataTree tree) {
+        Stream<Candidate> withQueue = tree.queuePaths().stream()
+                .limit(EXAMINED_MAX)
+                .map(path -> {
+                    SemaphoreLayout semaphore = SemaphoreLayout.ofQueue(tree, path);
+                    return new Candidate(semaphore == null ? path : semaphore.path(), semaphore);
+                });
+        Stream<Candidate> withoutQueue = tree.leasePaths().stream()
+                .limit(EXAMINED_MAX)
+                .flatMap(path -> Stream.ofNullable(SemaphoreLayout.ofPermits(tree, path)))
+                .filter(semaphore -> tree.queue(semaphore.queue()).size() == 0)
+                .map(semaphore -> new Candidate(semaphore.path(), semaphore));
+        return Stream.concat(withQueue, withoutQueue).toList();
+    }
+
+    /** Returns what is in use at a path: a lock or an election, a semaphore, or both, as they can share a name. */
+    public static List<LockQueue> allAt(DataTree tree, String path, int entriesMax) {
+        LockQueue queue = SemaphoreLayout.ofQueue(tree, path) == null ? at(tree, path, entriesMax) : null;
+        SemaphoreLayout semaphore = SemaphoreLayout.at(tree, path);
+        return Stream.concat(
+                        Stream.ofNullable(queue != null ? queue : LeaderLatches.at(tree, path, entriesMax)),
+                        Stream.ofNullable(semaphore).map(layout -> layout.describe(tree, entriesMax)))
+                .toList();
     }
 
     /**
@@ -108,11 +159,9 @@ public final class LockInspector {
 
     /** Returns whether a holder or waiter of the lock has this fencing token. */
     public static boolean hasToken(DataTree tree, String path, long token) {
-        ZNode parent = tree.node(path);
-        return parent != null
-                && tree.queue(path).names().stream()
-                        .map(parent::child)
-                        .anyMatch(entry -> entry != null && entry.czxid() == token);
+        return allAt(tree, path, ALL_ENTRIES).stream()
+                .flatMap(LockQueue::entries)
+                .anyMatch(entry -> entry.token() == token);
     }
 
     /**
@@ -161,9 +210,35 @@ public final class LockInspector {
         return new LockQueue(path, name(path), kind(path), List.copyOf(holders), held, List.copyOf(waiting), waiters);
     }
 
+    /** Whether the owner of a znode holds the lock or semaphore at a path, or waits for it. */
+    public record Standing(String path, boolean held) {}
+
+    /** Returns null unless the znode is a queue entry or a held permit. */
+    public static @Nullable Standing standing(DataTree tree, String path, ZNode node) {
+        String parent = ZPath.parent(path);
+        String name = ZPath.name(path);
+        if (tree.queue(parent).position(name) == null) {
+            SemaphoreLayout semaphore =
+                    EntryQueue.isPermit(name, node.kind()) ? SemaphoreLayout.ofPermits(tree, parent) : null;
+            return semaphore == null || name.equals(semaphore.unconfirmed(tree))
+                    ? null
+                    : new Standing(semaphore.path(), true);
+        }
+        SemaphoreLayout semaphore = SemaphoreLayout.ofQueue(tree, parent);
+        return semaphore != null
+                ? new Standing(semaphore.path(), false)
+                : new Standing(
+                        parent,
+                        tree.queue(parent).isGranted(name) && LeaderLatches.latchBefore(tree, parent, name) == null);
+    }
+
     /** Describes one entry of a lock queue. */
     public static LockQueueEntry entry(String name, ZNode node) {
-        LockMode mode = node.kind() == NodeKind.TOMBSTONE ? LockMode.DELAY : mode(name);
+        return entry(name, node, mode(name));
+    }
+
+    static LockQueueEntry entry(String name, ZNode node, LockMode requested) {
+        LockMode mode = node.kind() == NodeKind.TOMBSTONE ? LockMode.DELAY : requested;
         MinHold minHold = MinHold.of(node);
         long sinceMs = mode == LockMode.DELAY && minHold != null
                 ? minHold.sinceMs()
@@ -201,7 +276,7 @@ public final class LockInspector {
         return switch (kind(path)) {
             case LOCK -> path.substring(LOCKS.length());
             case ELECTION -> path.substring(ELECTIONS.length());
-            case OTHER -> path;
+            case SEMAPHORE, OTHER -> path;
         };
     }
 }

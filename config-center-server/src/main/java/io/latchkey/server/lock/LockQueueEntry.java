@@ -1,5 +1,6 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.EntryName;
 import io.latchkey.zab.tree.MinHold;
 import org.jspecify.annotations.Nullable;
 
@@ -20,4 +21,12 @@ public record LockQueueEntry(
         long token,
         long sinceMs,
         String owner,
-        @Nullable MinHold minHold) {}
+        @Nullable MinHold minHold) {
+    /**
+     * Returns whether a forced release must close the entry's session. Curator and kazoo do not watch their own entries:
+     * after a deletion, a holder would keep working and a waiter would keep waiting.
+     */
+    public static boolean closesSession(String name, long session) {
+        return session != 0 && !EntryName.isLatchkeys(name);
+    }
+}

@@ -138,7 +138,7 @@ final class LockTracker {
     Map<String, Hold> holds(DataTree tree, String path) {
         Map<String, Hold> holds = new LinkedHashMap<>();
         EntryQueue queue = tree.queue(path);
-        for (String name : queue.first(queue.grantedCount())) {
+        for (String name : queue.first(SemaphoreLayout.ofQueue(tree, path) == null ? queue.grantedCount() : 0)) {
             String entry = ZPath.child(path, name);
             ZNode node = tree.node(entry);
             if (node != null && isClients(name, node) && LeaderLatches.latchBefore(tree, path, name) == null) {
@@ -197,6 +197,7 @@ final class LockTracker {
                 case Change.Deleted deleted
                 when CuratorLatches.isLatch(deleted.path()) ->
                     latchLeft(ZPath.parent(deleted.path()), before, committed);
+                case Change.Deleted deleted when EntryName.isPermit(deleted.path()) -> granted.remove(deleted.path());
                 case Change.DataChanged changed
                 when EntryQueue.isEntry(changed.path(), changed.node().kind()) -> {
                     ZNode was = before.node(changed.path());
@@ -360,9 +361,21 @@ final class LockTracker {
         if (hold.startMs() != Hold.UNOBSERVED) {
             holdTimes.record(hold.endMs() - hold.startMs());
         }
-        if (!LeaderLatches.isShared(before, path)
-                || LeaderLatches.latchBefore(before, path, ZPath.name(deleted.path())) == null) {
+        SemaphoreLayout semaphore = SemaphoreLayout.ofQueue(before, path);
+        if (semaphore != null) {
+            confirmPermit(semaphore, before, committed);
+        } else if (SemaphoreLayout.ofQueue(committed.tree(), path) == null
+                && LeaderLatches.latchBefore(before, path, ZPath.name(deleted.path())) == null) {
             onEnded.accept(hold);
+        }
+    }
+
+    /** A permit of Curator is older than its grant, which is when its owner leaves the queue. */
+    private void confirmPermit(SemaphoreLayout semaphore, DataTree before, Committed committed) {
+        String name = semaphore.unconfirmed(before);
+        String permit = name == null ? null : ZPath.child(semaphore.permits(), name);
+        if (permit != null && committed.tree().node(permit) != null) {
+            rememberGrant(permit, committed);
         }
     }
 

@@ -49,7 +49,7 @@ public final class MixedLockRule implements WriteRule {
         }
         EntryQueue queue = tree.queue(path);
         // Latchkey's clients recognize all entries. Those of kazoo still exclude them, so that a mix fails at once.
-        return entry.isLatchkeys()
+        return EntryName.isLatchkeys(entry.name())
                 ? queue.hasKazooEntries()
                 : queue.hasEntriesOfOtherRecipe(entry.kind()) || LeaderLatches.isShared(tree, path);
     }
@@ -57,8 +57,6 @@ public final class MixedLockRule implements WriteRule {
     /** A Curator latch waits only for other latches and for Latchkey's candidates. */
     private static boolean hasOtherCandidates(DataTree tree, String path) {
         return LockInspector.kind(path) != QueueType.LOCK
-                && tree.queue(path).names().stream()
-                        .map(EntryName::parse)
-                        .anyMatch(entry -> entry != null && !entry.isLatchkeys());
+                && !tree.queue(path).names().stream().allMatch(EntryName::isLatchkeys);
     }
 }

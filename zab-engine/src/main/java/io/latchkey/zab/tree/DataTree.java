@@ -227,8 +227,13 @@ public final class DataTree {
     }
 
     /** Returns the number of held semaphore permits, which are the children of {@code path} with a lease name. */
-    int leaseCount(String path) {
+    public int leaseCount(String path) {
         return indexes.queues().leaseCount(path);
+    }
+
+    /** Returns an unordered view of the paths that have a {@link #leaseCount}, in constant time. */
+    public Collection<String> leasePaths() {
+        return Collections.unmodifiableCollection(indexes.queues().leaseParents());
     }
 
     /** Returns an unordered view of the paths that have a {@link #queue}, in constant time. */

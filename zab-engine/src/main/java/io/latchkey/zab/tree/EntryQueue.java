@@ -51,6 +51,14 @@ public final class EntryQueue {
         return EntryName.parse(path) != null && entry(ZPath.parent(path), ZPath.name(path), kind) != null;
     }
 
+    /** Returns whether a znode may be a permit of a semaphore. kazoo names its permits with 32 hexadecimal digits. */
+    public static boolean isPermit(String name, NodeKind kind) {
+        return EntryName.isPermit(name)
+                || (kind == NodeKind.EPHEMERAL
+                        && name.length() == 32
+                        && name.chars().allMatch(c -> Character.digit(c, 16) >= 0));
+    }
+
     /** Returns null unless the znode is an entry. A lock or counter named {@code user-lock-1234567890} is none. */
     static @Nullable EntryName entry(String parent, String name, NodeKind kind) {
         EntryName entry = EntryName.parse(name);

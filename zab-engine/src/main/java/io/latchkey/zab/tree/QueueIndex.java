@@ -39,6 +39,10 @@ final class QueueIndex {
         return count == null ? 0 : count;
     }
 
+    Collection<String> leaseParents() {
+        return leases.keySet();
+    }
+
     private QueueIndex counting(String parent, int more) {
         int count = leaseCount(parent) + more;
         return new QueueIndex(byParent, count == 0 ? leases.removing(parent) : leases.putting(parent, count), attempts);
@@ -77,7 +81,7 @@ final class QueueIndex {
     QueueIndex adding(String parent, String name, NodeKind kind) {
         EntryName entry = EntryQueue.entry(parent, name, kind);
         if (entry == null) {
-            return EntryName.isPermit(name) ? counting(parent, 1) : this;
+            return EntryQueue.isPermit(name, kind) ? counting(parent, 1) : this;
         }
         EntryQueue queue = of(parent).adding(name, entry);
         return new QueueIndex(byParent.putting(parent, queue), leases, attempts.adding(parent, name));
@@ -86,7 +90,7 @@ final class QueueIndex {
     QueueIndex removing(String parent, String name, NodeKind kind) {
         EntryName entry = EntryQueue.entry(parent, name, kind);
         if (entry == null) {
-            return EntryName.isPermit(name) ? counting(parent, -1) : this;
+            return EntryQueue.isPermit(name, kind) ? counting(parent, -1) : this;
         }
         EntryQueue rest = of(parent).removing(name, entry);
         return new QueueIndex(

@@ -243,7 +243,7 @@ public final class TreeLoader {
                     EntryName.parse(child) == null ? null : QueueIndex.LoadedEntry.of(path(), child, node);
             if (entry != null) {
                 entries.add(entry);
-            } else if (EntryName.isPermit(child)) {
+            } else if (EntryQueue.isPermit(child, node.kind())) {
                 leases++;
             }
             missing--;

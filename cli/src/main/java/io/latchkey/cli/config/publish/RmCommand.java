@@ -25,8 +25,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rm",
-        description = "Delete a key, a key prefix or a namespace.%nThe history is retained, so 'latchkey rollback' can"
-                + " restore deleted keys.",
+        description =
+                "Delete a key, a key prefix or a namespace.%n'latchkey rollback' can restore a deleted value for as"
+                        + " long as the history retains it.",
         footer = {
             "  latchkey rm orders/pool.max -m 'unused'",
             "  latchkey rm orders/pool.max --if-version 3",

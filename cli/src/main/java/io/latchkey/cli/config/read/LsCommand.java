@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey ls               all namespaces",
             "  latchkey ls orders        all keys of a namespace",
             "  latchkey ls orders/db/    keys with this prefix",
-            "  latchkey ls orders --deleted   deleted keys that 'latchkey rollback' can restore",
+            "  latchkey ls orders --deleted   deleted keys, and the versions to roll back to",
             "  latchkey ls orders -o json | jq -r '.keys[].key'"
         })
 public final class LsCommand extends KeyCommand {
@@ -71,7 +71,10 @@ public final class LsCommand extends KeyCommand {
                 .with("KEY", key -> folder + key.path("key").asText());
         if (deleted) {
             table.with(
-                    "ROLLBACK TO", key -> Integer.toString(key.path("version").asInt() - 1));
+                    "ROLLBACK TO",
+                    key -> key.path("restorable").asBoolean(true)
+                            ? Integer.toString(key.path("version").asInt() - 1)
+                            : "not retained");
         }
         return new CommandResult(all, table.rows(found));
     }

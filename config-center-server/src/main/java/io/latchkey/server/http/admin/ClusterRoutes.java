@@ -16,7 +16,6 @@ import io.latchkey.server.http.support.HttpUsage;
 import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.monitoring.ClusterView;
@@ -180,14 +179,12 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 continue;
             }
             paths.add(path);
-            String queue = ZPath.parent(path);
-            String entry = ZPath.name(path);
             ZNode node = tree.node(path);
-            if (node != null && tree.queue(queue).position(entry) != null) {
-                boolean held =
-                        tree.queue(queue).isGranted(entry) && LeaderLatches.latchBefore(tree, queue, entry) == null;
-                (held ? holds : waits).add(new JsonObject().put("path", queue).put("name", LockInspector.name(queue)));
-                owner = LockInspector.entry(entry, node).owner();
+            LockInspector.Standing lock = node == null ? null : LockInspector.standing(tree, path, node);
+            if (node != null && lock != null) {
+                (lock.held() ? holds : waits)
+                        .add(new JsonObject().put("path", lock.path()).put("name", LockInspector.name(lock.path())));
+                owner = LockInspector.entry(ZPath.name(path), node).owner();
             }
         }
         JsonArray reads = new JsonArray();

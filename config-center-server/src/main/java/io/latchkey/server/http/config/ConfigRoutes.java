@@ -255,9 +255,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
             Stream<KeyChange> rest = deleted.stream()
                     .filter(gone -> position.apply(gone).follows(after)
                             && request.caller().canReadKey(gone.key()));
-            return ApiResponse.ok(
-                    JsonPage.of("keys", rest, limit, position, gone -> ApiJson.change(gone.key(), gone.revision())));
+            return ApiResponse.ok(JsonPage.of("keys", rest, limit, position, gone -> deletion(config, gone)));
         });
+    }
+
+    private static JsonObject deletion(ConfigTree config, KeyChange gone) {
+        Revision deleted = config.revisionMetadata(gone.key(), gone.revision().version() - 1);
+        return ApiJson.change(gone.key(), gone.revision()).put("restorable", deleted != null);
     }
 
     /** Returns one page of the keys that the caller may read. */

@@ -2,10 +2,10 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -14,6 +14,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedRelease;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.json.JsonArray;
@@ -53,17 +54,28 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         ForcedReleases.ReleaseRequest order = order(request, body);
         boolean waiterOnly = BodyFields.isTrue(body, "waiterOnly");
         request.require(Action.ADMINISTER, Resource.path(order.path()));
-        if (CuratorLatches.isLatch(order.entry())) {
-            throw ProblemException.conflict("'" + order.entry() + "' is a Curator LeaderLatch, which would not notice a"
-                    + " forced release; stop its process or close its session instead");
-        }
         loop.requireServing();
-        request.respond(loop.withTimeout(new ForcedReleases(loop.view())
-                        .perform(order, waiterOnly, request.caller().caller()))
-                .map(done -> {
-                    loop.reads().beforeExpose(done.zxid());
-                    return ApiResponse.ok(json(done));
+        ForcedReleases.Requester by = new ForcedReleases.Requester(
+                request.caller().caller(), session -> requireMayClose(request.caller(), session));
+        request.respond(loop.withTimeout(new ForcedReleases(loop.view()).perform(order, waiterOnly, by))
+                .map(outcome -> {
+                    loop.reads().beforeExpose(outcome.done().zxid());
+                    return ApiResponse.ok(json(outcome.done())
+                            .put("sessionClosed", outcome.sessionClosed())
+                            .put("otherHolders", outcome.otherHolders()));
                 }));
+    }
+
+    /** The administrator of one lock must not end the client's other locks and registrations with it. */
+    private void requireMayClose(AuthenticatedCaller caller, long session) {
+        boolean allowed = caller.isAllowed(Action.ADMINISTER, Resource.ENSEMBLE)
+                || SessionBinding.clientEphemerals(loop.latest(), session).stream()
+                        .allMatch(path -> caller.isAllowed(Action.ADMINISTER, Resource.path(path)));
+        if (!allowed) {
+            throw ProblemException.notAllowed("the forced release must close session " + ApiJson.session(session)
+                    + ", which has other locks or ephemeral znodes; that requires the administer permission on all of"
+                    + " them, or on the server");
+        }
     }
 
     static String reason(JsonObject json) {

@@ -11,6 +11,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
+import io.latchkey.server.lock.SemaphoreLayout;
 import io.latchkey.server.lock.history.HistoryGap;
 import io.latchkey.server.lock.history.Hold;
 import io.latchkey.server.lock.history.HoldQuery;
@@ -111,6 +112,7 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
         return path != null
                 && (path.length() > Hold.PATH_LENGTH_MAX
                         || LeaderLatches.isShared(tree, path)
+                        || SemaphoreLayout.at(tree, path) != null
                         || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
     }
 

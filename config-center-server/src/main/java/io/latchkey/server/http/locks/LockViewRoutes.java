@@ -13,10 +13,11 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.Deadlock;
 import io.latchkey.server.lock.DeadlockSnapshot;
-import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
+import io.latchkey.server.lock.QueueType;
+import io.latchkey.server.lock.SemaphoreLayout;
 import io.latchkey.server.lock.SortOrder;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
@@ -111,25 +112,25 @@ public record LockViewRoutes(HttpLoopContext loop) {
                         && caller.isAllowed(Action.READ, Resource.path(path)),
                 (entry, node) -> Objects.requireNonNullElse(
                         loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
-        return respond(found.queues(), found.total(), found.complete());
+        return respond(tree, found.queues(), found.total(), found.complete());
     }
 
     /** Returns the lock or election at a path, and the layout, which distinguishes a free lock from an unknown recipe. */
     private JsonObject singleLock(DataTree tree, String path, int entriesMax) {
-        LockQueue queue = LockInspector.at(tree, path, entriesMax);
-        if (queue != null) {
-            return respond(List.of(queue), 1, true).put(LAYOUT, "QUEUE");
+        List<LockQueue> found = LockInspector.allAt(tree, path, entriesMax);
+        String layout;
+        if (found.isEmpty()) {
+            layout = LockInspector.hasUnknownLayout(tree, path) ? "UNKNOWN" : "EMPTY";
+        } else {
+            boolean onlyLatches = found.getFirst().kind() == QueueType.ELECTION
+                    && tree.queue(path).size() == 0;
+            layout = onlyLatches ? "LEADER_LATCH" : "QUEUE";
         }
-        LockQueue latch = LeaderLatches.at(tree, path, entriesMax);
-        if (latch != null) {
-            return respond(List.of(latch), 1, true).put(LAYOUT, "LEADER_LATCH");
-        }
-        return respond(List.of(), 0, true)
-                .put(LAYOUT, LockInspector.hasUnknownLayout(tree, path) ? "UNKNOWN" : "EMPTY");
+        return respond(tree, found, found.size(), true).put(LAYOUT, layout);
     }
 
-    private JsonObject respond(List<LockQueue> queues, int total, boolean complete) {
-        JsonArray array = ApiJson.array(queues, queue -> lock(queue));
+    private JsonObject respond(DataTree tree, List<LockQueue> queues, int total, boolean complete) {
+        JsonArray array = ApiJson.array(queues, queue -> lock(tree, queue));
         DeadlockSnapshot deadlocks = loop.locks().deadlocks();
         return new JsonObject()
                 .put("total", total)
@@ -141,25 +142,26 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 .put("locks", array);
     }
 
-    private JsonObject lock(LockQueue queue) {
+    private JsonObject lock(DataTree tree, LockQueue queue) {
+        SemaphoreLayout semaphore = queue.kind() == QueueType.SEMAPHORE ? SemaphoreLayout.at(tree, queue.path()) : null;
+        String parent = semaphore == null ? queue.path() : semaphore.permits();
         return new JsonObject()
                 .put("path", queue.path())
                 .put("name", queue.name())
                 .put("kind", queue.kind().name())
                 .put("held", queue.held())
-                .put("holders", ApiJson.array(queue.holders(), holder -> holder(queue, holder)))
+                .put("holders", ApiJson.array(queue.holders(), holder -> holder(parent, holder)))
                 .put("waiting", queue.waiting())
                 .put("queue", ApiJson.array(queue.queue(), entry -> entry(entry)));
     }
 
-    private JsonObject holder(LockQueue queue, LockQueueEntry holder) {
-        String path = ZPath.child(queue.path(), holder.name());
+    private JsonObject holder(String parent, LockQueueEntry holder) {
+        String path = ZPath.child(parent, holder.name());
         return entry(holder).put("heldSinceMs", loop.locks().grantedMs(path, holder.token(), holder.sinceMs()));
     }
 
     static JsonObject entry(LockQueueEntry entry) {
-        JsonObject json = new JsonObject()
-                .put("entry", entry.name())
+        JsonObject json = withEntry(new JsonObject(), entry.name(), entry.session())
                 .put("mode", entry.mode().name())
                 .put("session", ApiJson.session(entry.session()))
                 .put("token", ApiJson.zxid(entry.token()))
@@ -167,6 +169,11 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 .put("owner", entry.owner());
         MinHold minHold = entry.minHold();
         return minHold == null ? json : json.put("minHoldUntilMs", minHold.untilMs());
+    }
+
+    private static JsonObject withEntry(JsonObject json, String name, long session) {
+        json.put("entry", name);
+        return LockQueueEntry.closesSession(name, session) ? json.put("closesSession", true) : json;
     }
 
     static JsonObject deadlocks(DeadlockSnapshot state) {
@@ -184,7 +191,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                     .put("session", ApiJson.session(wait.session()))
                     .put("owner", wait.owner())
                     .put("holds", lock(before.lock(), before.before()).put("held", before.held()))
-                    .put("waitsFor", lock(wait.lock(), wait.token()).put("entry", wait.entry()))
+                    .put("waitsFor", withEntry(lock(wait.lock(), wait.token()), wait.entry(), wait.session()))
                     .put("sinceMs", wait.sinceMs()));
         }
         return new JsonObject()

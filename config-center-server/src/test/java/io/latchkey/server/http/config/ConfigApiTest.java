@@ -168,6 +168,15 @@ class ConfigApiTest {
                 .containsExactly("a:b~c", "db/url");
         assertThat(deleted.getJsonObject(1).getString("author")).isEqualTo("ann");
         assertThat(deleted.getJsonObject(1).getInteger("version")).isEqualTo(2);
+        assertThat(deleted.getJsonObject(1).getBoolean("restorable")).isTrue();
+        server.put(NS + "forgetful/keys/a", "v");
+        server.put(NS + "forgetful/settings", "{\"revisions\": 1}", "Content-Type", "application/json");
+        server.delete(NS + "forgetful/keys/a");
+        assertThat(json(server.get(NS + "forgetful/deleted"))
+                        .getJsonArray("keys")
+                        .getJsonObject(0)
+                        .getBoolean("restorable"))
+                .isFalse();
         assertThat(json(server.get(NS + "lost/deleted?limit=1")).getJsonArray("keys"))
                 .hasSize(1);
         Paging.assertPagesMakeUpList(

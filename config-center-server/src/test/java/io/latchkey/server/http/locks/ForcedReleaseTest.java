@@ -145,7 +145,7 @@ class ForcedReleaseTest {
         JsonArray records = json(server.get(ADDRESS + "?limit=2")).getJsonArray("forcedReleases");
         assertThat(records.getJsonObject(0).getString("reason")).isEqualTo("second");
         JsonObject record = records.getJsonObject(1);
-        assertThat(record).isEqualTo(json(response));
+        assertThat(json(response)).containsAll(record);
         assertThat(record.getString("author")).isEqualTo("李雷");
         assertThat(record.getString("reason")).isEqualTo("its host\nburns");
         assertThat(record.getString("name")).isEqualTo("b");

@@ -429,10 +429,13 @@ class LockApiTest {
             assertThat(leader.getString("owner")).isEqualTo("curator");
             JsonObject waiter = election.getJsonArray("queue").getJsonObject(0);
             assertThat(onlyLock("token=" + token(waiter))).isEqualTo(election);
-            assertProblem(forceRelease(path, leader, leader.getString("token")), 409, "conflict");
             assertThat(held(forceRelease(path, waiter, waiter.getString("token")))
                             .getBoolean("held"))
                     .isFalse();
+            held(forceRelease(path, leader, leader.getString("token")));
+            Waiting.until(
+                    "the latch notices",
+                    () -> !latch.hasLeadership() || !latch.getOurPath().endsWith(leader.getString("entry")));
         }
     }
 

@@ -307,6 +307,15 @@ public final class Cluster implements AutoCloseable {
         awaitServing();
     }
 
+    /** Pauses a server until {@link #thaw}. Its connections stay open. */
+    public void freeze(int serverId) throws IOException, InterruptedException {
+        program(serverId).freeze();
+    }
+
+    public void thaw(int serverId) throws IOException, InterruptedException {
+        program(serverId).thaw();
+    }
+
     Program program(int serverId) {
         return programs.get(serverId - 1);
     }

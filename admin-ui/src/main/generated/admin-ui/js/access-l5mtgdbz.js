@@ -1,4 +1,4 @@
-import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as ue,ac as me,t as s,df as B,r as x,dg as pe,a8 as R,dh as _,Z as T,di as be,m as V,dj as ve,b as D,cC as fe,dk as N,aI as ke,dl as ge,M as h,cK as y,dm as U,dn as he,k as we,dp as ye,ao as C,j as Ce,a4 as S,dq as K,dr as Se,ds as j,c0 as O,dt as xe,G as k,du as Re,dv as Te,dw as De,at as z,dx as Oe,E as G,dy as qe,dz as Pe,dA as Ee,dB as H,dC as Me,dD as Ae,dE as Ne,dF as Ue,b5 as je,dG as Fe,dH as Ie,dI as Le,dJ as Be,dK as _e,dL as Ve,f as J,b$ as Ke,b_ as W,dM as ze,dN as Ge,dO as He}from"./app.js";import"../vendor/diff.js";function q({title:e,columns:n,rows:t,empty:o}){const l=ue(t);return t.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
+import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as ue,ac as me,t as s,dg as B,r as x,dh as pe,a8 as R,di as _,Z as T,dj as be,m as V,dk as ve,b as D,cD as fe,dl as N,aI as ke,dm as ge,M as h,cL as y,dn as U,dp as he,k as we,dq as ye,ao as C,j as Ce,a4 as S,dr as z,ds as Se,dt as j,c1 as O,du as xe,G as k,dv as Re,dw as Te,dx as De,at as G,dy as Oe,E as H,dz as qe,dA as Pe,dB as Ee,dC as K,dD as Me,dE as Ae,dF as Ne,dG as Ue,b5 as je,dH as Fe,dI as Ie,dJ as Le,dK as Be,dL as _e,dM as Ve,f as J,c0 as ze,b$ as W,dN as Ge,dO as He,dP as Ke}from"./app.js";import"../vendor/diff.js";function q({title:e,columns:n,rows:t,empty:o}){const l=ue(t);return t.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
     <thead><tr>${n.map(r=>a`<th scope="col">${r?s(`access.${r}`):a`<span class="unseen">${s("access.actions")}</span>`}</th>`)}</tr></thead>
     <tbody>${l.rows.map(({key:r,cells:[$,...m]})=>a`<tr key=${r}><th scope="row">${$}</th>
       ${m.map(i=>a`<td>${i}</td>`)}</tr>`)}</tbody>
@@ -41,7 +41,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
       <div class="banner ${e.allowed?"ok":"bad"}"><strong>${s(e.allowed?"why.yes":"why.no")}</strong>
         <span>${e.because}</span></div>`}</div>`}const te=["config","locks","tree","cluster"];function ds({area:e,rules:n}){const t=Te(n).filter(o=>o.area===e&&o.names.length).reverse();return t.length?a`${t.map(({verb:o,names:l})=>a`<div>${s(`why.${e==="locks"&&o==="write"?"lock":o}`)}${" "}<span class="mono quiet">${l.every(Boolean)?l.join(", "):e==="cluster"?"":s("access.everything")}</span></div>`)}`:a`<span class="quiet">–</span>`}function us({roles:e,onChanged:n}){const[t,o]=g(null),l=()=>o(null),r=()=>{l(),n()},$=async()=>{await Re(t?.role.name),h(s("roles.removed",{name:t?.role.name}))},m=i=>({key:i.name,cells:[a`<span class="whole">${i.name}</span>`,...te.map(b=>a`<${ds} area=${b} rules=${i.rules} />`),i.builtIn?a`<span class="quiet">${s("roles.fixed")}</span>`:a`<div class="row-actions">
       <${w} name="edit" of=${i.name} onClick=${()=>o({kind:"edit",role:i})} />
-      ${i.name!==K&&a`<${w} name="remove" of=${i.name} danger onClick=${()=>o({kind:"remove",role:i})} />`}</div>`]});return a`
+      ${i.name!==z&&a`<${w} name="remove" of=${i.name} danger onClick=${()=>o({kind:"remove",role:i})} />`}</div>`]});return a`
     <div class="heading"><h2>${s("access.roles")}</h2>
       <button type="button" id="new-role" onClick=${()=>o({kind:"edit"})}>${s("roles.new")}</button></div>
     <p class="quiet">${s("roles.text")}</p>
@@ -53,7 +53,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
 `)??""),$=Se(j(l)),m=O(),i=v=>{if(!v.target.value)return;const c=`config:${v.target.value}`;r([...new Set([...j(l),`read ${c}`,`write ${c}`])].join(`
 `))},{submit:b,busy:f,error:d}=C(async v=>{const c=e?.name??v.target.elements.name.value.trim();if(!e&&n.includes(c))throw new Error(s("roles.taken",{name:c}));await xe(c,j(l),e?.version??0),h(s("roles.kept",{name:c}))},o);return a`<${k} small title=${e?.name??s("roles.new")} onClose=${t}>
     <form class="tight" onSubmit=${b}>
-      ${e?.name===K&&a`<div class="banner warn">${s("roles.narrow")}</div>`}
+      ${e?.name===z&&a`<div class="banner warn">${s("roles.narrow")}</div>`}
       ${!e&&a`<label class="field"><span>${s("roles.name")}</span>
         <input name="name" required maxlength="100" autocomplete="off" /></label>`}
       <label class="field"><span>${s("access.edits")}</span><select name="edits" onChange=${i}>
@@ -77,7 +77,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
       <select name="locks" value=${m} onChange=${d}>
         ${$.map(p=>a`<option value=${p}>${s(`tokens.locks.${p}`)}</option>`)}</select></label>
     ${m==="scope"&&c}
-    <details><summary>${s("tokens.roles.other")}</summary><${Y} all=${t} /></details>`}const vs=15,fs={neverExpires:"true",unusedDays:"90",orphaned:"true"};function ks(e,n,t){const{[n]:o,...l}=e;return o?l:{...e,[n]:t}}function oe({roles:e}){const n=O()?.map(u=>u.name)??[],t=z("lock","lock:").allowed,[o,l]=g({}),{answer:r,error:$,refresh:m}=R(()=>Oe(o),vs,[o]),[i,b]=g(null),f=()=>b(null),d=()=>{f(),m()},v=u=>{b({kind:"made",token:u}),m()},c=async u=>{await Ue(i?.token.id,u.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:i?.token.name}))},p=u=>({key:u.id,cells:[u.name,a`<span class="mono">${u.id}</span>`,Q(u.roles),a`${u.madeBy}${u.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y(u.madeMs),a`${u.expiresMs?y(u.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
+    <details><summary>${s("tokens.roles.other")}</summary><${Y} all=${t} /></details>`}const vs=15,fs={neverExpires:"true",unusedDays:"90",orphaned:"true"};function ks(e,n,t){const{[n]:o,...l}=e;return o?l:{...e,[n]:t}}function oe({roles:e}){const n=O()?.map(u=>u.name)??[],t=G("lock","lock:").allowed,[o,l]=g({}),{answer:r,error:$,refresh:m}=R(()=>Oe(o),vs,[o]),[i,b]=g(null),f=()=>b(null),d=()=>{f(),m()},v=u=>{b({kind:"made",token:u}),m()},c=async u=>{await Ue(i?.token.id,u.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:i?.token.name}))},p=u=>({key:u.id,cells:[u.name,a`<span class="mono">${u.id}</span>`,Q(u.roles),a`${u.madeBy}${u.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y(u.madeMs),a`${u.expiresMs?y(u.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
       ${u.expired&&a` <span class="badge warn">${s("tokens.expired")}</span>`}
       ${u.overlap&&a`<${hs} overlap=${u.overlap} />`}`,u.lastUsedMs?new Date(u.lastUsedMs).toISOString().slice(0,10):"–",a`<div class="row-actions">
       ${u.overlap&&a`<${w} name="endOverlap" of=${u.name} onClick=${()=>b({kind:"endOverlap",token:u})} />`}
@@ -88,7 +88,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
     <p class="quiet">${s("tokens.text")}</p>
     <fieldset id="tokens-only" class="row"><legend>${s("tokens.only")}</legend>${Object.entries(fs).map(([u,A])=>a`
       <label class="whole"><input type="checkbox" checked=${u in o} onChange=${()=>l(ks(o,u,A))} /> ${s(`tokens.only.${u}`)}</label>`)}</fieldset>
-    <${G} answer=${r} error=${$} refresh=${m} />
+    <${H} answer=${r} error=${$} refresh=${m} />
     ${r&&a`<${q} title=${s("access.tokens")} columns=${["token","id","roles","maker","made","expires","used",""]}
       rows=${[...r.tokens].sort((u,A)=>u.name.localeCompare(A.name)).map(p)} empty=${s(Object.keys(o).length?"tokens.none.only":"tokens.none")} />`}
     ${i?.kind==="make"&&a`<${ys} grantable=${{namespaces:n,roles:e,mayLockAny:t}} onClose=${f} onMade=${v} />`}
@@ -110,7 +110,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
           ${$?s("tokens.overlap.hours",{n:$}):s("tokens.overlap.none")}</option>`)}</select></label>
       <label class="field"><span>${s("tokens.life")}</span>
         <select name="life"><option value="same">${s("tokens.life.same")}</option>
-          ${H.map($=>a`<option value=${$}>${le($)}</option>`)}</select></label>
+          ${K.map($=>a`<option value=${$}>${le($)}</option>`)}</select></label>
       ${r&&a`<div class="banner bad" role="alert">${r.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${n}>${s("cancel")}</button>
@@ -123,7 +123,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
         <input name="name" required maxlength="100" autocomplete="off" onInput=${i=>l(i.target.value)} /></label>
       <${bs} application=${o} ...${e} />
       <label class="field"><span>${s("tokens.life")}</span>
-        <select name="life" defaultValue="90">${H.map(i=>a`<option value=${i} selected=${i===90}>
+        <select name="life" defaultValue="90">${K.map(i=>a`<option value=${i} selected=${i===90}>
           ${le(i)}</option>`)}</select></label>
       ${m&&a`<div class="banner bad" role="alert">${m.message}</div>`}
       <div class="actions">
@@ -147,7 +147,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
       <${w} name="remove" of=${d.name} danger onClick=${()=>r({kind:"remove",user:d})} /></div>`]});return a`
     <div class="heading"><h2>${s("access.users")}</h2>
       <button type="button" id="new-user" onClick=${()=>r({kind:"edit"})}>${s("users.new")}</button></div>
-    <${G} answer=${n} error=${t} refresh=${o} />
+    <${H} answer=${n} error=${t} refresh=${o} />
     ${n&&a`<${q} title=${s("access.users")} columns=${["user","roles","state",""]} rows=${n.users.map(f)} />`}
     ${l?.kind==="edit"&&a`<${qs} user=${l.user} names=${(n?.users??[]).map(d=>d.name)} roles=${e}
       onClose=${$} onDone=${m} />`}
@@ -190,7 +190,7 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
       </div>
     </form>
   </${k}>`}const $e=["users","roles","tokens","why","audit"],Ps=30;function Es({shown:e}){return a`<nav class="row tabs" aria-label=${s("access.parts")}>${$e.map(n=>a`
-    <a href=${D("access",n)} aria-current=${n===e?"page":void 0}>${s(`access.${n}`)}</a>`)}</nav>`}function Ms(){const{answer:e,error:n,refresh:t}=R(ze,Ps);if(!e)return a`<${W} title=${s("nav.access")} error=${n} />`;const o=$e.find($=>$===x.value.rest[0])??"users",l=Ge(e.roles),r=He(e.roles);return a`<div class="page">
+    <a href=${D("access",n)} aria-current=${n===e?"page":void 0}>${s(`access.${n}`)}</a>`)}</nav>`}function Ms(){const{answer:e,error:n,refresh:t}=R(Ge,Ps);if(!e)return a`<${W} title=${s("nav.access")} error=${n} />`;const o=$e.find($=>$===x.value.rest[0])??"users",l=He(e.roles),r=Ke(e.roles);return a`<div class="page">
     <h1>${s("nav.access")}</h1>
     <${Es} shown=${o} />
     ${r.length>0&&a`<div class="banner warn" id="client-port" role="status">${s("port.open",{rules:r.join(", ")})}</div>`}
@@ -201,5 +201,5 @@ import{html as a,useState as g,useRef as de}from"../vendor/ui.js";import{aa as u
       ${o==="why"&&a`<${$s} />`}
       ${o==="audit"&&a`<${rs} />`}
     </section>
-  </div>`}function As(){const e=z("administer","server");return J.value?.signInRequired?e.allowed?a`<${Ms} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
-    <section class="panel part"><${oe} roles=${J.value.roles} /></section></div>`:a`<${W} title=${s("nav.access")} />`:a`<div class="page"><h1>${s("nav.access")}</h1><${Ke} /></div>`}export{As as AccessPage};
+  </div>`}function As(){const e=G("administer","server");return J.value?.signInRequired?e.allowed?a`<${Ms} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
+    <section class="panel part"><${oe} roles=${J.value.roles} /></section></div>`:a`<${W} title=${s("nav.access")} />`:a`<div class="page"><h1>${s("nav.access")}</h1><${ze} /></div>`}export{As as AccessPage};
