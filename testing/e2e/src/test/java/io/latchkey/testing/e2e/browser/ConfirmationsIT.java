@@ -288,7 +288,7 @@ class ConfirmationsIT extends BrowserTestBase {
         }
         browser.see("#sides td.differs", "3 lines differ");
         assertThat(browser.run("return document.querySelectorAll('#sides td.differs:has(mark)').length"))
-                .isEqualTo(10L);
+                .isEqualTo(9L); // "true" has nothing to mark beside "true "
         browser.click("#sides button[aria-label='View diff flag']");
         browser.seeDiff("true␣", "true");
         checkAccessibility("compare-differences");
