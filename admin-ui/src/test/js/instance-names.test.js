@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { applicationOf, instanceLabel, shortNames, withOwnerLabels } from '../../main/resources/admin-ui/js/logic/instance-names.js';
+import { instanceLabel, shortNames, withOwnerLabels } from '../../main/resources/admin-ui/js/logic/instance-names.js';
 
 const session = { id: '0x1', application: 'billing', address: '/10.0.0.7:40112' };
 
 test('labels an instance with its name, application and address', () => {
   assert.equal(instanceLabel('4711@vm', session), 'billing · 10.0.0.7');
   assert.equal(instanceLabel('nightly', session), 'nightly · billing · 10.0.0.7');
+  assert.equal(instanceLabel('billing@vm:4711', session), 'billing@vm:4711 · 10.0.0.7');
   assert.equal(instanceLabel('billing', session), 'billing · 10.0.0.7');
 });
 
@@ -21,8 +22,4 @@ test('shortens client names if they stay unique', () => {
   const of = (/** @type {string[]} */ ...owners) => shortNames(owners.map(owner => ({ owner, session: '0x1' })));
   assert.deepEqual(of('shop · orders · 10.0.0.1', 'billing · 10.0.0.2'), ['shop', 'billing']);
   assert.deepEqual(of('shop · 10.0.0.1', 'shop · 10.0.0.2', ''), ['shop · 10.0.0.1', 'shop · 10.0.0.2', '0x1']);
-});
-
-test('groups instances by application', () => {
-  assert.deepEqual(['checkout@pod-9', 'checkout', '4711@vm', '@x', null].map(applicationOf), ['checkout', 'checkout', '4711@vm', '@x', '']);
 });

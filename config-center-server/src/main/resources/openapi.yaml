@@ -5330,6 +5330,7 @@ components:
                   address: {type: string}
                   timeMs: {type: integer, format: int64, description: "Unix time in milliseconds, from the receiving server's clock"}
               application: {type: string, description: "Application name reported by the client, or empty"}
+              owner: {type: string, description: "The client's name as a lock holder, such as `billing@web-1:4711`, or empty"}
               holds: &sessionLocks
                 type: array
                 items:
@@ -5414,6 +5415,7 @@ components:
         next: {$ref: "#/components/schemas/Next"}
         total: {type: integer, description: Total number of matching services}
         complete: {type: boolean, description: False if there are too many znodes to inspect all of them}
+        restricted: {type: boolean, description: "Whether ACLs hide any registration, regardless of the filter. Overriding ACLs includes them"}
         nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time, for computing ages"}
         services:
           type: array

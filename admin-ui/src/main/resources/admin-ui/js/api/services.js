@@ -1,5 +1,9 @@
 // Service discovery endpoints.
-import { readAll } from './transport.js';
+import { callAsAdmin, readAll } from './transport.js';
+
+/** @param {string} path */
+const getOverridingAcls = path => callAsAdmin('GET', path, { headers: { 'Latchkey-Override-Acl': 'true' } });
 
 /** Lists services with up to `instances` instances each. `name` selects an exact name, and `q` words that the name contains. */
-export const services = ({ name = '', q = '', instances = 0 }) => readAll('/services', { name, q, instances }, 'services');
+export const services = ({ name = '', q = '', instances = 0, overrideAcls = false }) =>
+  readAll('/services', { name, q, instances }, 'services', overrideAcls ? { get: getOverridingAcls } : {});

@@ -124,13 +124,14 @@ export const read = (path, options = {}) => call('GET', path, options);
 /**
  * Reads a list that the server pages, and returns the last page with the elements of all pages in `field`.
  * @param {string} path @param {Record<string, string|number|undefined>} parameters @param {string} field
- * @param {{signal?: AbortSignal, enough?: (elements: any[]) => boolean}} options `enough` stops before the last page
+ * @param {{signal?: AbortSignal, enough?: (elements: any[]) => boolean, get?: typeof read}} options
+ *   `enough` stops before the last page, and `get` requests one page
  */
-export async function readAll(path, parameters, field, { signal, enough } = {}) {
+export async function readAll(path, parameters, field, { signal, enough, get = read } = {}) {
   const all = [];
   let page;
   do {
-    page = await read(path + query({ ...parameters, after: page?.next }), { signal });
+    page = await get(path + query({ ...parameters, after: page?.next }), { signal });
     all.push(...page[field]);
   } while (page.next && !enough?.(all));
   return { ...page, [field]: all };

@@ -8,9 +8,6 @@ const isUnnamed = name => !name || /^\d+@/.test(name);
 /** Returns the configured name, or an empty string for a default name. @param {string|undefined} name */
 export const givenName = name => (isUnnamed(name) ? '' : name ?? '');
 
-/** Strips the instance suffix: `checkout@pod-9` becomes `checkout`. @param {string|null|undefined} name */
-export const applicationOf = name => (isUnnamed(name ?? '') ? name ?? '' : (name ?? '').replace(/(?<=.)@.*$/s, ''));
-
 /** Strips the port. @param {string|null|undefined} address in the server's format */
 export const hostOf = address => (address ?? '').replace(/^\//, '').replace(/:\d+$/, '');
 
@@ -20,7 +17,8 @@ export const hostOf = address => (address ?? '').replace(/^\//, '').replace(/:\d
  * @param {Session|undefined} session
  */
 export function instanceLabel(name, session) {
-  const names = [givenName(name), givenName(session?.application ?? '')].filter(Boolean);
+  const application = givenName(session?.application ?? '');
+  const names = [givenName(name), name?.startsWith(`${application}@`) ? '' : application].filter(Boolean);
   const known = names.length ? names : [name || session?.application || session?.id || ''];
   return [...new Set([...known, hostOf(session?.address)])].filter(Boolean).join(' · ');
 }

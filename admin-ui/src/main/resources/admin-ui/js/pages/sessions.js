@@ -10,7 +10,7 @@ import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
 import { LastRenewal } from '../locks/last-renewal.js';
 import { matches } from '../logic/filter.js';
-import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
+import { hostOf, instanceLabel } from '../logic/instance-names.js';
 import { nameLabel } from '../logic/znode-names.js';
 import { ServiceList } from '../services/service-list.js';
 import { link, route, setQuery, toast, useTitle } from '../state.js';
@@ -33,7 +33,7 @@ function Application({ name, sessions, signIn, nodes, open, onFlip }) {
   const hosts = new Set(sessions.map(s => hostOf(s.address)).filter(Boolean));
   return html`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(open)} onClick=${onFlip}><${Icon} name=${open ? 'down' : 'right'} />${name}
-      <span class="quiet">${t('sessions.instances', { n: formatNumber(sessions.length) })}</span></button></th>
+      <span class="quiet whole">${t('sessions.instances', { n: formatNumber(sessions.length) })}</span></button></th>
     <td class="mono"><${Few} all=${[...hosts]} of=${host => html`${host} `} /></td>${signIn && html`<td></td>`}
     <td><${Locks} locks=${distinct(sessions, 'holds', lock => lock.path)} /></td><td><${Locks} locks=${distinct(sessions, 'waits', lock => lock.path)} /></td>
     <${Reads} prefixes=${distinct(sessions, 'reads', prefix => prefix)} />${nodes && html`<td></td>`}<td></td><td></td></tr>`;
@@ -41,8 +41,9 @@ function Application({ name, sessions, signIn, nodes, open, onFlip }) {
 
 function Row({ session: s, signIn, nodes, part, onEnd }) {
   return html`<tr>
-    <th scope="row" class=${part ? 'part-of' : 'single'}>${s.application || '–'} <span class="mono quiet">${s.id}</span></th>
-    <td class="mono whole">${s.address?.replace(/^\//, '') ?? '–'}${s.server && html` <span class="quiet">→ ${s.server}</span>`}</td>
+    <th scope="row" class=${part ? 'part-of' : 'single'}>${s.application || '–'}
+      <div class="mono quiet">${s.owner !== s.application && s.owner?.replace(`${s.application}@`, '')} <span class=${s.instance ? '' : 'whole'}>${s.id}</span></div></th>
+    <td class="mono">${s.address?.replace(/^\//, '') ?? '–'}${s.server && html` <span class="quiet">→ ${s.server}</span>`}</td>
     ${signIn && html`<td>${s.user ?? (s.address && !s.renewal ? t('sessions.nobody') : '–')}</td>`}
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />
@@ -65,15 +66,15 @@ export function SessionsPage() {
   const signIn = me.value?.signInRequired;
   const filter = route.value.query.get('filter') ?? '';
   const locksOf = s => [...(s.holds ?? []), ...(s.waits ?? [])].map(lock => lock.name);
-  const shown = answer.sessions.filter(s => matches(filter, s.id, s.application, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
+  const shown = answer.sessions.filter(s => matches(filter, s.id, s.application, s.owner, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
   const nodes = shown.some(s => nodesOf(s).length > 0);
   const columns = ['application', 'connected', ...(signIn ? ['user'] : []), 'holds', 'waits', 'reads', ...(nodes ? ['ephemerals'] : []), 'timeout'];
   const flip = name => setOpen(open.includes(name) ? open.filter(one => one !== name) : [...open, name]);
   const confirmEnd = s => { setReason(''); setEnding(s); };
   const row = (s, part = false) => html`<${Row} key=${s.id} session=${s} signIn=${signIn} nodes=${nodes} part=${part} onEnd=${mayEnd && confirmEnd} />`;
   /** Filtered results are not grouped, so that matches are visible. */
-  const rows = () => [...new Set(shown.map(s => applicationOf(s.application)))].sort().map(name => {
-    const all = shown.filter(s => applicationOf(s.application) === name);
+  const rows = () => [...new Set(shown.map(s => s.application))].sort().map(name => {
+    const all = shown.filter(s => s.application === name);
     if (filter || !name || all.length === 1) return all.map(s => row(s));
     return html`<${Application} key=${name} name=${name} sessions=${all} signIn=${signIn} nodes=${nodes} open=${open.includes(name)} onFlip=${() => flip(name)} />
       ${open.includes(name) && all.map(s => row(s, true))}`;

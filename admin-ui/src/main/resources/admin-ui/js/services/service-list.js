@@ -4,14 +4,16 @@ import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
 import { ListState, Pager, RestInTree, usePage } from '../components/list.js';
+import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
-import { formatNumber, t } from '../i18n.js';
+import { formatDateTime, formatNumber, t } from '../i18n.js';
 import { matches } from '../logic/filter.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { truncate } from '../logic/znode-names.js';
 import { link } from '../state.js';
 
 const POLL_S = 5;
+const AUDITED_POLL_S = 86_400;
 const INSTANCES_MAX = 1000;
 const LAYOUTS = { CURATOR: 'Curator', DUBBO: 'Dubbo', GROUP: 'Latchkey' };
 
@@ -21,9 +23,13 @@ function Metadata({ entries }) {
     <ul class="rules mono">${all.map(([key, value]) => html`<li title=${value}>${escapeInvisible(truncate(`${key}=${value}`))}</li>`)}</ul></details>`;
 }
 
+/** The server audits each request that overrides ACLs, so those are repeated only when the user asks: `overrides` counts that. */
+const useServices = (filter, overrides) =>
+  usePolled(() => api.services({ ...filter, overrideAcls: overrides > 0 }), overrides ? AUDITED_POLL_S : POLL_S, [filter.name, overrides]);
+
 /** Loads the instances of one service while it is expanded. */
-function Instances({ name, path }) {
-  const list = usePolled(() => api.services({ name, instances: INSTANCES_MAX }), POLL_S, [name]);
+function Instances({ name, path, overrides }) {
+  const list = useServices({ name, instances: INSTANCES_MAX }, overrides);
   const { answer, at } = list;
   const { instances = [], count = 0 } = answer?.services.find(one => one.path === path) ?? {};
   const page = usePage(instances);
@@ -39,7 +45,7 @@ function Instances({ name, path }) {
   </table><${Pager} ...${page} /><${RestInTree} shown=${instances.length} total=${count} path=${path} />`;
 }
 
-function Service({ service }) {
+function Service({ service, overrides }) {
   const [open, setOpen] = useState(false);
   return html`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>
@@ -47,22 +53,27 @@ function Service({ service }) {
     <td>${formatNumber(service.count)}</td>
     <td>${LAYOUTS[service.layout] ?? service.layout}</td>
     <td class="mono"><a href=${`${link('tree')}?path=${encodeURIComponent(service.path)}`}>${truncate(service.path)}</a></td></tr>
-    ${open && html`<tr><td colspan="4"><${Instances} name=${service.name} path=${service.path} /></td></tr>`}`;
+    ${open && html`<tr><td colspan="4"><${Instances} name=${service.name} path=${service.path} overrides=${overrides} /></td></tr>`}`;
 }
 
-/** Renders nothing while no service is registered or none matches the page's filter. */
+/** Renders nothing while no service is registered, or none matches the page's filter. */
 export function ServiceList({ filter }) {
-  const list = usePolled(() => api.services({}), POLL_S);
+  const [overrides, setOverrides] = useState(0);
+  const mayOverride = usePermission('administer', 'server').allowed;
+  const list = useServices({}, overrides);
   const { answer } = list;
   const shown = answer?.services.filter(one => matches(filter, one.name, one.path)) ?? [];
   const page = usePage(shown, [filter]);
   if (!answer) return html`<${ListState} ...${list} optional />`;
-  return shown.length > 0 && html`<section class="panel scroll" id="services" tabindex="0" aria-label=${t('services.title')}>
-    <h2>${t('services.title')} <span class="quiet">${formatNumber(answer.total)}</span></h2>
-    <table>
+  const notice = answer.restricted ? t('services.restricted') : overrides > 0 && t('services.overridden', { time: formatDateTime(answer.nowMs) });
+  return (shown.length > 0 || notice) && html`<section class="panel scroll" id="services" tabindex="0" aria-label=${t('services.title')}>
+    <h2>${t('services.title')} <span class="quiet">${!answer.restricted && formatNumber(answer.total)}</span></h2>
+    ${notice && html`<p class="row"><span>${notice}</span>
+      ${mayOverride && html`<button type="button" id="override-acl" onClick=${() => setOverrides(overrides + 1)}>${t('tree.override')}</button>`}</p>`}
+    <table hidden=${shown.length === 0}>
       <thead><tr><th scope="col">${t('services.name')}</th><th scope="col">${t('services.instances')}</th><th scope="col">${t('services.layout')}</th>
         <th scope="col">${t('tree.path')}</th></tr></thead>
-      <tbody>${page.rows.map(one => html`<${Service} key=${`${one.layout} ${one.path}`} service=${one} />`)}</tbody>
+      <tbody>${page.rows.map(one => html`<${Service} key=${`${one.layout} ${one.path}`} service=${one} overrides=${overrides} />`)}</tbody>
     </table>
     <${Pager} ...${page} />
     ${!answer.complete && html`<p class="quiet">${t('services.incomplete')}</p>`}

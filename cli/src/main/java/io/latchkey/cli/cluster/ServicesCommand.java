@@ -27,6 +27,8 @@ import picocli.CommandLine.Parameters;
 public final class ServicesCommand extends ApiCommand {
     private static final int LIMIT_MAX = 1_000;
     private static final int VALUE_WIDTH = 40;
+    private static final String RESTRICTED = "ACLs hide some registrations, such as those that Dubbo makes with"
+            + " credentials; an administrator can override the ACLs on the Clients page of the admin UI";
 
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Service name, Dubbo interface or group name.")
     private @Nullable String name;
@@ -58,15 +60,23 @@ public final class ServicesCommand extends ApiCommand {
                 ? client().getUpTo(limit, "/services?instances=0&q=" + KeyName.encode(search), "services")
                 : client().get("/services?instances=" + limit + "&name=" + KeyName.encode(name));
         CommandResult result = name == null ? services(response) : instances(response);
+        if (isRestricted(response)) {
+            result = result.withNote(RESTRICTED);
+        }
         return response.path("complete").asBoolean()
                 ? result
                 : result.withNote("the tree is too large to inspect completely; services or instances may be missing");
     }
 
+    private static boolean isRestricted(JsonNode response) {
+        return response.path("restricted").asBoolean();
+    }
+
     private CommandResult services(JsonNode response) {
         JsonNode services = response.path("services");
         if (services.isEmpty()) {
-            return new CommandResult(response, search.isEmpty() ? "no services are registered" : "no service matches");
+            String none = search.isEmpty() ? "no services are registered" : "no service matches";
+            return new CommandResult(response, isRestricted(response) ? "no readable service was found" : none);
         }
         Table table = new Table("SERVICE", "LAYOUT", "INSTANCES", "PATH");
         services.forEach(service -> table.row(
@@ -86,7 +96,8 @@ public final class ServicesCommand extends ApiCommand {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "service '" + name
-                            + "' has no instances that you may read; run 'latchkey services' to list the services");
+                            + "' has no instances that you may read; "
+                            + (isRestricted(response) ? RESTRICTED : "run 'latchkey services' to list the services"));
         }
         Table table = new Table("ADDRESS", "LAYOUT", "SESSION", "AGE", "PATH", "METADATA");
         int shown = 0;

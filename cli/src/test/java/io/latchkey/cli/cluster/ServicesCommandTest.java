@@ -71,6 +71,13 @@ class ServicesCommandTest {
             assertThat(server.runOk("services", "orders", "--limit", "1"))
                     .containsPattern("prod:80 .* /prod/orders ")
                     .containsPattern("test:80 .* /test/orders ");
+
+            client.addAuthInfo("digest", "shop:secret".getBytes(UTF_8));
+            client.setACL("/prod/orders", Ids.CREATOR_ALL_ACL, -1);
+            client.setACL("/test/orders/1", Ids.CREATOR_ALL_ACL, -1);
+            awaitOutput(server, "no readable service", "services");
+            assertThat(server.run("services").err()).contains("ACLs hide some registrations");
+            assertThat(server.run("services", "orders").err()).contains("ACLs hide some registrations");
         }
     }
 

@@ -270,10 +270,12 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
                 "{\"name\": \"pay\", \"id\": \"a\", \"address\": \"%s\", \"port\": 80, \"serviceType\": \"DYNAMIC\"}"
                         .formatted(SECRET);
         owner.create("/services/pay/a", bytes(instance), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        assertThat(get("services").body()).contains(SECRET);
+        assertThat(get("services").body()).contains(SECRET, "\"restricted\":false");
         owner.setACL("/services/pay/a", Ids.CREATOR_ALL_ACL, -1);
 
-        assertThat(get("services").body()).doesNotContain(SECRET);
+        for (String query : List.of("", "?name=pay", "?name=other")) {
+            assertThat(get("services" + query).body()).contains("\"restricted\":true").doesNotContain(SECRET, "pay");
+        }
         assertThat(get("locks").body()).contains("payroll").doesNotContain(SECRET);
         String lease =
                 json(send(HttpMethod.POST, "leases", "{\"ttlMs\": 30000}")).getString("lease");

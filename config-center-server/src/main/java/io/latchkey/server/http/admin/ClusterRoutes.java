@@ -175,10 +175,13 @@ public record ClusterRoutes(HttpLoopContext loop) {
         JsonArray waits = new JsonArray();
         String owner = loop.locks().ownerOf(session.id());
         for (String path : ephemerals) {
-            if (paths.size() >= EACH_MAX || !caller.canRead(path)) {
+            if (Math.max(paths.size(), holds.size() + waits.size()) >= EACH_MAX || !caller.canRead(path)) {
                 continue;
             }
-            paths.add(path);
+            // The name can be the data, as in a Dubbo registration.
+            if (!caller.at(tree).isHiddenByAcl(ZPath.parent(path))) {
+                paths.add(path);
+            }
             ZNode node = tree.node(path);
             LockInspector.Standing lock = node == null ? null : LockInspector.standing(tree, path, node);
             if (node != null && lock != null) {
@@ -201,12 +204,19 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("user", credential(caller, tree, session, connection))
                 .put("connection", place == null ? null : json(place))
                 .put("renewal", json(loop.cluster().renewals().latest(session.id())))
-                .put("application", feeds.isEmpty() ? owner : feeds.get(0).application())
+                .put("application", feeds.isEmpty() ? applicationOf(owner) : feeds.get(0).application())
+                .put("owner", owner)
                 .put("holds", holds)
                 .put("waits", waits)
                 .put("reads", reads)
                 .put("ephemeralCount", ephemerals.size())
                 .put("ephemerals", paths);
+    }
+
+    /** Clients name a lock holder {@code APPLICATION@INSTANCE}, or {@code PID@HOST} if they have no application. */
+    private static String applicationOf(String owner) {
+        String name = owner.substring(0, Math.max(0, owner.lastIndexOf('@')));
+        return name.chars().allMatch(Character::isDigit) ? owner : name;
     }
 
     /** A lease, or a session on another server, has only its binding. */

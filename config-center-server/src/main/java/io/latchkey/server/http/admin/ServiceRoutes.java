@@ -11,6 +11,7 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,15 +45,26 @@ public record ServiceRoutes(HttpLoopContext loop) {
             JsonObject json = new JsonObject()
                     .put("total", found.total())
                     .put("complete", found.complete())
+                    .put("restricted", isRestricted(caller.at(tree), tree))
                     .put("nowMs", loop.wallClockMs())
                     .put("services", ApiJson.array(found.services(), service -> json(service)));
             return ApiResponse.ok(found.next() == null ? json : json.put("next", found.next()));
         });
     }
 
-    /** A registration can be its name, which the ACL of the parent protects. */
     private static boolean isReadable(AuthenticatedCaller caller, String path) {
-        return caller.canRead(path) && !caller.isHiddenByAcl(path) && !caller.isHiddenByAcl(ZPath.parent(path));
+        return caller.canRead(path) && !isProtected(caller, path);
+    }
+
+    /** A registration can be its name, which the ACL of the parent protects. */
+    private static boolean isProtected(AuthenticatedCaller caller, String path) {
+        return caller.isHiddenByAcl(path) || caller.isHiddenByAcl(ZPath.parent(path));
+    }
+
+    /** Ignores the request's filter, with which a caller could otherwise guess the names of protected services. */
+    private static boolean isRestricted(AuthenticatedCaller caller, DataTree tree) {
+        ServiceScan hidden = new ServiceScan(tree, path -> isProtected(caller, path) && caller.canRead(path));
+        return hidden.list(name -> true, "", 1, 0).total() > 0;
     }
 
     private static Predicate<String> nameFilter(ApiRequest request) {

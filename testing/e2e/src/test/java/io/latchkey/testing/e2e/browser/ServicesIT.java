@@ -4,6 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.testing.e2e.Waiting;
+import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.LockClient;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,13 +21,48 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Registered services on the Clients page, in the search and in the tree. */
+/** The Clients page, and registered services in the search and in the tree. */
 @Tag("e2e")
 class ServicesIT extends BrowserTestBase {
     private static final String PROVIDERS = "/dubbo/shop.Stock/providers";
 
     ServicesIT() {
         super(1, "");
+    }
+
+    @Test
+    void lock_clients_are_listed_under_their_application_within_1280_pixels() throws Exception {
+        String scheduler = "nightly-reconciliation-of-invoices-and-payments-eu-central-1";
+        String lock = "tenants/acme_corporation_international/invoices/2027_01/reconciliation";
+        try (LockClient billing = connect("billing");
+                LockClient first = connect(scheduler);
+                LockClient second = connect(scheduler)) {
+            billing.lock(lock).acquire();
+            first.lock(lock + "/a").acquire();
+            second.lock(lock + "/b").acquire();
+            first.group("workers_of_" + scheduler).join(new byte[0]);
+            CompletionStage<?> waiting = second.lock(lock).acquireAsync(AcquireOptions.waitForever());
+            browser.resize(1280, 768);
+
+            open("locks");
+            browser.see("main td", "billing@");
+            go("sessions");
+            browser.click("#sessions th button", scheduler);
+            browser.see("#sessions th.part-of", scheduler);
+            browser.see("#services td", "workers_of_");
+            assertThat(browser.see("#sessions th.single", "billing").getText().lines()).first().isEqualTo("billing");
+            browser.screenshot("clients-1280");
+            assertThat(browser.run("return [...document.querySelectorAll('html, .scroll')].map(e => e.scrollWidth > e.clientWidth)"))
+                    .isEqualTo(List.of(false, false, false));
+            assertThat(waiting.toCompletableFuture()).isNotDone();
+        }
+    }
+
+    private LockClient connect(String application) {
+        return LockClient.connect(ClientOptions.builder(cluster.server(1))
+                .application(application)
+                .sessionTimeout(Duration.ofSeconds(40))
+                .build());
     }
 
     @Test
@@ -55,6 +96,21 @@ class ServicesIT extends BrowserTestBase {
             browser.click("main li a", label);
             browser.see(".crumbs", label);
             browser.see("#stat", "Stat");
+
+            // This is how Dubbo protects its registrations if it has credentials.
+            provider.addAuthInfo("digest", "shop:secret".getBytes(UTF_8));
+            provider.setACL(PROVIDERS, Ids.CREATOR_ALL_ACL, -1);
+            go("sessions");
+            browser.see("#services", "ACLs hide some registrations");
+            assertThat(browser.see("main").getText()).doesNotContain("shop.Stock");
+            browser.screenshot("services-restricted");
+            browser.click("#override-acl");
+            browser.fill("dialog input[name=key]", Files.readString(cluster.dataDir(1).resolve("admin.key")).strip());
+            browser.press(Keys.ENTER);
+            browser.click("#services button", "shop.Stock");
+            browser.see("#services .registrations", "dubbo://10.0.0.3:20880");
+            browser.see("#services", "Includes protected registrations");
+            assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 401"));
         }
     }
 }
