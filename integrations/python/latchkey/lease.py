@@ -241,7 +241,8 @@ class Lease:
             # the queue position on any server, so a paused server delays the grant only briefly.
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
             timeout = min(until - sent, _REQUEST_TIMEOUT)
-            body: Dict[str, Any] = {"lease": self._session, "attempt": attempt, "owner": self._client._holder, **options}
+            owner = self._client._holder
+            body: Dict[str, Any] = {"lease": self._session, "attempt": attempt, "owner": owner, **options}
             body["waitMs"] = math.ceil(1000 * wait)
             name = quote(self._client._scope_prefix + self.name, safe="")
             request = _Request("POST", path + name, body, binding=self._binding, headers=(_MANAGED_LEASE,))

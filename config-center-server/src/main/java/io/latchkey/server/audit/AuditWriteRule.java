@@ -259,8 +259,7 @@ public final class AuditWriteRule implements WriteRule {
                             && change.summary().isEmpty())) {
                 return;
             }
-            String action =
-                    stores.isPromoted(path, changes) ? "promote" : change.action();
+            String action = stores.isPromoted(path, changes) ? "promote" : change.action();
             List<List<String>> parts = AuditRecord.partitionKeys(change.keys());
             // A search for any key finds what users did, and the outcome. The steps in between list only the first
             // keys.

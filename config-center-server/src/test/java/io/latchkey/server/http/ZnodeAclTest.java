@@ -274,7 +274,9 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
         owner.setACL("/services/pay/a", Ids.CREATOR_ALL_ACL, -1);
 
         for (String query : List.of("", "?name=pay", "?name=other")) {
-            assertThat(get("services" + query).body()).contains("\"restricted\":true").doesNotContain(SECRET, "pay");
+            assertThat(get("services" + query).body())
+                    .contains("\"restricted\":true")
+                    .doesNotContain(SECRET, "pay");
         }
         assertThat(get("locks").body()).contains("payroll").doesNotContain(SECRET);
         String lease =

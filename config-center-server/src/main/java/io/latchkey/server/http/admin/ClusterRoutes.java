@@ -204,7 +204,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("user", credential(caller, tree, session, connection))
                 .put("connection", place == null ? null : json(place))
                 .put("renewal", json(loop.cluster().renewals().latest(session.id())))
-                .put("application", feeds.isEmpty() ? applicationOf(owner) : feeds.get(0).application())
+                .put(
+                        "application",
+                        feeds.isEmpty() ? applicationOf(owner) : feeds.get(0).application())
                 .put("owner", owner)
                 .put("holds", holds)
                 .put("waits", waits)

@@ -259,8 +259,15 @@ class CommandsIT {
     @Test
     @Tag("trap-20")
     void force_release_requires_a_reason_and_notifies_the_holder() throws Exception {
-        try (Program holder =
-                shell.start("lock", "it/forced", "--application", "billing", "--", "sh", "-c", "echo held; " + Shell.RUN_UNTIL_KILLED)) {
+        try (Program holder = shell.start(
+                "lock",
+                "it/forced",
+                "--application",
+                "billing",
+                "--",
+                "sh",
+                "-c",
+                "echo held; " + Shell.RUN_UNTIL_KILLED)) {
             holder.awaitOutput("held");
             assertThat(shell.runInProcess("locks", "it/forced").output()).contains("billing@");
             assertThat(shell.runInProcess("locks", "it/forced", "--force-release", "--yes")

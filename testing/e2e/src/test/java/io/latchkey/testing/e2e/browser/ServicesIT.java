@@ -3,16 +3,16 @@ package io.latchkey.testing.e2e.browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.testing.e2e.Waiting;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
+import io.latchkey.testing.e2e.Waiting;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
-import java.net.URLEncoder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -50,9 +50,13 @@ class ServicesIT extends BrowserTestBase {
             browser.click("#sessions th button", scheduler);
             browser.see("#sessions th.part-of", scheduler);
             browser.see("#services td", "workers_of_");
-            assertThat(browser.see("#sessions th.single", "billing").getText().lines()).first().isEqualTo("billing");
+            assertThat(browser.see("#sessions th.single", "billing").getText().lines())
+                    .first()
+                    .isEqualTo("billing");
             browser.screenshot("clients-1280");
-            assertThat(browser.run("return [...document.querySelectorAll('html, .scroll')].map(e => e.scrollWidth > e.clientWidth)"))
+            assertThat(
+                            browser.run(
+                                    "return [...document.querySelectorAll('html, .scroll')].map(e => e.scrollWidth > e.clientWidth)"))
                     .isEqualTo(List.of(false, false, false));
             assertThat(waiting.toCompletableFuture()).isNotDone();
         }
@@ -105,7 +109,9 @@ class ServicesIT extends BrowserTestBase {
             assertThat(browser.see("main").getText()).doesNotContain("shop.Stock");
             browser.screenshot("services-restricted");
             browser.click("#override-acl");
-            browser.fill("dialog input[name=key]", Files.readString(cluster.dataDir(1).resolve("admin.key")).strip());
+            browser.fill(
+                    "dialog input[name=key]",
+                    Files.readString(cluster.dataDir(1).resolve("admin.key")).strip());
             browser.press(Keys.ENTER);
             browser.click("#services button", "shop.Stock");
             browser.see("#services .registrations", "dubbo://10.0.0.3:20880");
