@@ -76,7 +76,7 @@
     <!-- The server's version. The libraries compile against older ones. -->
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <re2j.version>1.9</re2j.version>
@@ -275,9 +275,9 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.snakeyaml</groupId>
-        <artifactId>snakeyaml-engine</artifactId>
-        <version>${snakeyaml-engine.version}</version>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

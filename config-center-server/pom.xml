@@ -122,8 +122,9 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <!-- Spring Boot's parser. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -182,13 +183,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <!-- Spring Boot's parser, as the reference for YAML 1.1 scalars. -->
-          <groupId>org.yaml</groupId>
-          <artifactId>snakeyaml</artifactId>
-          <version>2.7</version>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>io.latchkey</groupId>
           <artifactId>zab-engine</artifactId>

@@ -219,6 +219,14 @@
                     <exclude>org/bouncycastle/pqc/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <!-- Only the parsers of placeholders and profile expressions are used. -->
+                  <artifact>org.springframework:spring-core</artifact>
+                  <includes>
+                    <include>org/springframework/core/env/Profiles*</include>
+                    <include>org/springframework/util/*.class</include>
+                  </includes>
+                </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -25,6 +25,18 @@
       <artifactId>config-center-server</artifactId>
     </dependency>
     <dependency>
+      <!-- Placeholders and profile expressions. The executable jar and latchkey-test bundle only those classes. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-core</artifactId>
+      <version>7.1.1</version>
+    </dependency>
+    <dependency>
+      <!-- Newer than Spring requires. -->
+      <groupId>commons-logging</groupId>
+      <artifactId>commons-logging</artifactId>
+      <version>1.4.0</version>
+    </dependency>
+    <dependency>
       <!-- gRPC, for Nacos 2 and later clients. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-grpc-server</artifactId>
@@ -78,6 +90,13 @@
           <artifactId>lock-client</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Its loaders are the reference for YAML and properties files. -->
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot</artifactId>
+          <version>4.2.1</version>
           <scope>test</scope>
         </dependency>
         <dependency>

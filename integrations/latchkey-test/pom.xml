@@ -322,6 +322,14 @@
                     <exclude>net/jpountz/util/*/*/*</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <!-- Only the parsers of placeholders and profile expressions are used. -->
+                  <artifact>org.springframework:spring-core</artifact>
+                  <includes>
+                    <include>org/springframework/core/env/Profiles*</include>
+                    <include>org/springframework/util/*.class</include>
+                  </includes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -381,8 +389,20 @@
                   <shadedPattern>${shaded}.net.jpountz</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>org.snakeyaml</pattern>
-                  <shadedPattern>${shaded}.org.snakeyaml</shadedPattern>
+                  <pattern>org.apache.commons.logging</pattern>
+                  <shadedPattern>${shaded}.org.apache.commons.logging</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.springframework.core.env.Profiles</pattern>
+                  <shadedPattern>${shaded}.org.springframework.core.env.Profiles</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.springframework.util</pattern>
+                  <shadedPattern>${shaded}.org.springframework.util</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.yaml</pattern>
+                  <shadedPattern>${shaded}.org.yaml</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>admin-ui/</pattern>

@@ -108,13 +108,6 @@
       <version>4.0.0</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- An optional dependency of the client, for ModulePathIT. -->
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <version>2.7</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -15,13 +15,13 @@ import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.scanner.ScannerImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
-import org.snakeyaml.engine.v2.tokens.ScalarToken;
-import org.snakeyaml.engine.v2.tokens.Token;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.scanner.ScannerImpl;
+import org.yaml.snakeyaml.tokens.ScalarToken;
+import org.yaml.snakeyaml.tokens.Token;
 
 /**
  * Replaces the encrypted values inside YAML, JSON and properties documents with their escaped plaintext. All other text
@@ -65,29 +65,29 @@ final class EncryptedDocuments {
     }
 
     private static List<Span> inYaml(String text) {
-        LoadSettings settings =
-                LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Integer.MAX_VALUE);
         List<Span> spans = new ArrayList<>();
         try {
-            new Parse(settings).parseString(text).forEach(event -> {}); // The scanner alone accepts malformed text.
-            ScannerImpl tokens = new ScannerImpl(settings, new StreamReader(settings, text));
+            new Yaml(options)
+                    .parse(new StringReader(text))
+                    .forEach(event -> {}); // The scanner alone accepts malformed text.
+            ScannerImpl tokens = new ScannerImpl(new StreamReader(text), options);
             boolean isName = false;
-            while (tokens.hasNext()) {
-                Token token = tokens.next();
+            while (!tokens.checkToken(Token.ID.StreamEnd)) {
+                Token token = tokens.getToken();
                 if (!isName
                         && token instanceof ScalarToken scalar
                         && scalar.getValue().startsWith(AesCipher.PREFIX)) {
-                    int start = text.offsetByCodePoints(
-                            0, token.getStartMark().orElseThrow().getIndex());
-                    int end = text.offsetByCodePoints(
-                            0, token.getEndMark().orElseThrow().getIndex());
+                    int start = text.offsetByCodePoints(0, token.getStartMark().getIndex());
+                    int end = text.offsetByCodePoints(0, token.getEndMark().getIndex());
                     // A block scalar includes its final line breaks.
                     int length = text.substring(start, end).stripTrailing().length();
                     spans.add(new Span(start, start + length, scalar.getValue()));
                 }
                 isName = token.getTokenId() == Token.ID.Key;
             }
-        } catch (YamlEngineException e) { // Its message quotes the text.
+        } catch (YAMLException e) { // Its message quotes the text.
             throw new IllegalArgumentException("the document is not valid YAML; a {cipher} value must be quoted");
         }
         return spans;

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -287,7 +288,7 @@ public final class ExportCommand extends ClientCommand {
         /** Returns the items as applications would receive them, because values may be properties files. */
         private Map<String, String> items(String namespace, String name) throws InterruptedException {
             String requested = ApolloArchive.isDocument(name) ? name : "application";
-            Map<String, String> items = new TreeMap<>();
+            Map<String, String> items = new LinkedHashMap<>();
             String address;
             try {
                 address = unselectedAddress(namespace);

@@ -97,15 +97,14 @@ public record ApolloArchive(
 
     private static ArrayNode list(Map<String, String> items) {
         ArrayNode list = Json.array();
-        new TreeMap<>(items)
-                .forEach((key, value) -> list.addObject()
-                        .put("id", 0)
-                        .put("namespaceId", 0)
-                        .put("key", key)
-                        .put("type", 0)
-                        .put("value", value)
-                        .put("comment", "")
-                        .put("lineNum", list.size()));
+        items.forEach((key, value) -> list.addObject()
+                .put("id", 0)
+                .put("namespaceId", 0)
+                .put("key", key)
+                .put("type", 0)
+                .put("value", value)
+                .put("comment", "")
+                .put("lineNum", list.size()));
         return list;
     }
 }

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -130,7 +131,9 @@ public final class ApolloExport {
         } catch (IOException | IllegalArgumentException | MalformedValueException e) {
             throw unreadable(path, String.valueOf(e.getMessage()));
         }
-        Map<String, String> properties = new TreeMap<>();
+        Map<String, String> properties = new LinkedHashMap<>();
+        lines.forEach(line -> properties.put(line.name(), "")); // Only for the order: Apollo does not expand lists.
+        properties.keySet().retainAll(read.keySet());
         read.stringPropertyNames().forEach(key -> properties.put(key, read.getProperty(key, "")));
         return new ApolloItems(properties, Comments.read(FileFormat.PROPERTIES, text, lines));
     }

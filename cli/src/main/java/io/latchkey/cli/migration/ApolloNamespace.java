@@ -6,13 +6,13 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.format.ValueFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,7 +130,7 @@ public record ApolloNamespace(
             SortedMap<String, byte[]> values = new TreeMap<>();
             List<String> inFile = new ArrayList<>();
             StringBuilder file = new StringBuilder();
-            Set<String> names = new TreeSet<>(items.keySet());
+            Set<String> names = new LinkedHashSet<>(items.keySet());
             leftOut.forEach(names::remove);
             for (String name : names) {
                 String value = items.getOrDefault(name, "");

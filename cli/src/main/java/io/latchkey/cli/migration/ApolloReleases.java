@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,7 +122,7 @@ public final class ApolloReleases {
                                         : ""));
             }
             foundRelease = true;
-            return new TreeMap<>(Json.mapper().readValue(response.body(), type));
+            return new LinkedHashMap<>(Json.mapper().readValue(response.body(), type));
         } catch (JsonProcessingException e) { // Its message can quote a value.
             throw failure(uri, "the response must be a JSON object of strings");
         } catch (IOException e) {

@@ -13,10 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Reads and writes the export format of the Nacos console, which has one {@code GROUP/DATA-ID} file per data ID of a
@@ -124,9 +127,14 @@ public final class NacosExport {
             return byPath;
         }
         try {
-            LoadSettings texts =
-                    LoadSettings.builder().setSchema(new FailsafeSchema()).build();
-            Object read = new Load(texts).loadFromString(text);
+            Resolver onlyStrings = new Resolver() {
+                @Override
+                protected void addImplicitResolvers() {} // A data ID such as 1.10 is not a number.
+            };
+            DumperOptions unused = new DumperOptions();
+            Object read = new Yaml(
+                            new SafeConstructor(new LoaderOptions()), new Representer(unused), unused, onlyStrings)
+                    .load(text);
             if (read instanceof Map<?, ?> map && map.get("metadata") instanceof List<?> list) {
                 for (Object each : list) {
                     if (each instanceof Map<?, ?> one) {
@@ -134,7 +142,7 @@ public final class NacosExport {
                     }
                 }
             }
-        } catch (YamlEngineException e) {
+        } catch (YAMLException e) {
             throw new CliException("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
         }
         return byPath;

@@ -110,7 +110,7 @@ final class SpringPrecedence {
             new TreeMap<>(document.properties())
                     .forEach((name, value) -> values.computeIfAbsent(
                                     PropertyNames.relaxedUnit(name), first -> new ArrayList<>())
-                            .add(value));
+                            .add(value.toString()));
         }
         return values;
     }

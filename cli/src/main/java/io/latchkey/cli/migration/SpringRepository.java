@@ -146,10 +146,10 @@ public final class SpringRepository {
         List<String> encrypted = new ArrayList<>();
         for (PropertyDocument document : file.documents()) {
             document.properties().forEach((name, value) -> {
-                if (value.startsWith("{cipher}")) {
+                if (value.toString().startsWith("{cipher}")) {
                     encrypted.add(name);
                 } else if (PropertyNames.unit(name).equals("spring.config.import")) {
-                    checkImport(file, value);
+                    checkImport(file, value.toString());
                 } else if (PROFILE_SELECTION.matcher(name).matches()) {
                     notes.accept("WARNING: " + file.path() + " sets " + PropertyNames.unit(name)
                             + ", so applications may select or order profiles differently than the config server;"

@@ -19,8 +19,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.yaml.snakeyaml.Yaml;
 
 class FileDecryptorTest {
     private final CipherVectors vectors;
@@ -82,8 +81,7 @@ class FileDecryptorTest {
             }
             Map<String, String> expected = Map.of("a", vector.getString("plaintext"), "z", "1");
             String yaml = decrypt("app.yaml", "a: '" + value + "'\nz: '1'");
-            assertThat(new Load(LoadSettings.builder().build()).loadFromString(yaml))
-                    .isEqualTo(expected);
+            assertThat(new Yaml().<Object>load(yaml)).isEqualTo(expected);
             String json = decrypt("app.json", "{\"a\": \"" + value + "\", \"z\": \"1\"}");
             assertThat(Json.mapper().readValue(json, Object.class)).isEqualTo(expected);
             Properties properties = new Properties();

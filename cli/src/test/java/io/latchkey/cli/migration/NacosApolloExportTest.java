@@ -141,6 +141,15 @@ class NacosApolloExportTest {
     }
 
     @Test
+    void apollo_items_in_a_document_keep_their_order() {
+        String rules = "rules[/public/**]=open\nrules[/**]=user\n";
+        for (String file : List.of(rules, items("rules[/public/**]", "open", "rules[/**]", "user"))) {
+            assertThat(apollo(files("a/shop/PRO/shop+default+application.properties", file), SHOP, "", ""))
+                    .isEqualTo(Map.of("shop", Map.of("application.properties", rules)));
+        }
+    }
+
+    @Test
     void single_apollo_namespace_file_is_recognized_by_name_and_content() {
         assertThat(apollo(files("application.properties", items("a", "1")), SHOP, "", ""))
                 .isEqualTo(Map.of("shop", Map.of("a", "1")));

@@ -4,20 +4,22 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Parses Latchkey's YAML configuration file, rejecting unknown keys. */
 final class YamlFile {
@@ -41,24 +43,26 @@ final class YamlFile {
     /** @param file the file name, for messages */
     static Map<Setting<?>, SourcedValue> parse(String file, String text, ValidationErrors problems) {
         YamlFile yaml = new YamlFile(file, problems);
-        LoadSettings limits = LoadSettings.builder()
-                .setCodePointLimit(CHARS_MAX)
-                .setMaxAliasesForCollections(ALIASES_MAX)
-                .build();
+        LoaderOptions limits = new LoaderOptions();
+        limits.setCodePointLimit(CHARS_MAX);
+        limits.setMaxAliasesForCollections(ALIASES_MAX);
         try {
-            Optional<Node> root = new Compose(limits).composeString(text);
-            root.ifPresent(yaml::readRoot);
-        } catch (MarkedYamlEngineException e) {
-            int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            Node root = new Composer(new ParserImpl(new StreamReader(text), limits), new Resolver(), limits)
+                    .getSingleNode();
+            if (root != null) {
+                yaml.readRoot(root);
+            }
+        } catch (MarkedYAMLException e) {
+            int line = e.getProblemMark().getLine() + 1;
             problems.add(file + ", line " + line + ": invalid YAML: " + problem(e));
-        } catch (YamlEngineException e) {
+        } catch (YAMLException e) {
             problems.add(file + ": invalid YAML: " + e.getMessage());
         }
         return yaml.found;
     }
 
     /** YAML treats a leading asterisk as an alias, but a password may also start with one. */
-    private static String problem(MarkedYamlEngineException e) {
+    private static String problem(MarkedYAMLException e) {
         String problem = String.valueOf(e.getProblem());
         return problem.contains("undefined alias") ? "a value that starts with * must be quoted" : problem;
     }
@@ -158,9 +162,6 @@ final class YamlFile {
     }
 
     private String at(Node node) {
-        return file
-                + node.getStartMark()
-                        .map(mark -> ", line " + (mark.getLine() + 1))
-                        .orElse("");
+        return file + ", line " + (node.getStartMark().getLine() + 1);
     }
 }

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
 
 /** The server's openapi.yaml, parsed once. */
 final class OpenApiDocument {
@@ -52,9 +52,10 @@ final class OpenApiDocument {
 
     @SuppressWarnings("unchecked")
     static JsonObject parse(String yaml) {
-        LoadSettings settings =
-                LoadSettings.builder().setAllowDuplicateKeys(false).build();
-        return new JsonObject(new JsonObject((Map<String, Object>) new Load(settings).loadFromString(yaml)).encode());
+        LoaderOptions options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        return new JsonObject(new JsonObject((Map<String, Object>) new Yaml(options).load(yaml)).encode());
     }
 
     /** Follows {@code $ref}, if the object has one. */

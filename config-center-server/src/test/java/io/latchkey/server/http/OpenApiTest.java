@@ -15,6 +15,7 @@ import io.vertx.openapi.mediatype.ContentAnalyser;
 import io.vertx.openapi.mediatype.MediaTypeRegistration;
 import io.vertx.openapi.mediatype.MediaTypeRegistry;
 import io.vertx.openapi.validation.ValidationContext;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,11 +28,10 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
 
 /**
  * Checks that openapi.yaml is valid and lists the server's operations and parameters. {@link CheckedHttpClient} checks
@@ -51,9 +51,9 @@ class OpenApiTest {
     @Test
     void anchors_are_unique() {
         List<String> anchors = new ArrayList<>();
-        for (Event event : new Parse(LoadSettings.builder().build()).parseString(OpenApiDocument.TEXT)) {
-            if (event instanceof NodeEvent node && !(event instanceof AliasEvent)) {
-                node.getAnchor().ifPresent(anchor -> anchors.add(anchor.getValue()));
+        for (Event event : new Yaml().parse(new StringReader(OpenApiDocument.TEXT))) {
+            if (event instanceof NodeEvent node && !(event instanceof AliasEvent) && node.getAnchor() != null) {
+                anchors.add(node.getAnchor());
             }
         }
         assertThat(anchors).isNotEmpty().doesNotHaveDuplicates();

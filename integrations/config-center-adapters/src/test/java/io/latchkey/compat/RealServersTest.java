@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +63,12 @@ class RealServersTest {
             Pattern.compile("spring\\.config\\.activate\\..*|.*\\.(conf|txt)");
 
     private static final Pattern SPRING_FILE = Pattern.compile("(.+)\\.(yml|yaml|properties)");
+
+    /** Latchkey's test client would check the responses against its own API. */
+    private static final HttpClient REAL_CLIENT = HttpClient.newHttpClient();
+
+    private static final int GENERATED_FILES = 600;
+
     /** A real server may expose a change shortly after it has acknowledged it. */
     private static final long SETTLED_MS = 700;
 
@@ -161,17 +170,21 @@ class RealServersTest {
                 : value;
     }
 
-    /** Merges the sources as a Spring application does: the first source wins, and all values are strings. */
+    /** Merges the sources as a Spring application does: the first source wins, and determines the order. */
     private static JsonObject properties(JsonArray sources) {
-        Map<String, Object> all = new TreeMap<>();
+        Map<String, Object> all = new LinkedHashMap<>();
         for (Object source : sources) {
             ((JsonObject) source).getJsonObject("source").forEach(each -> {
                 if (!IGNORED_PROPERTIES.matcher(each.getKey()).matches()) {
-                    all.putIfAbsent(each.getKey(), String.valueOf(each.getValue()));
+                    all.putIfAbsent(each.getKey(), each.getValue());
                 }
             });
         }
-        return new JsonObject(all);
+        // Only the order within a map matters. Latchkey groups the sources of a namespace differently.
+        String order = all.keySet().stream()
+                .sorted(Comparator.comparing(name -> name.split("[.\\[]", 2)[0]))
+                .collect(Collectors.joining("|"));
+        return new JsonObject().put("values", new JsonObject(all)).put("order", order);
     }
 
     private static HttpTestServer serve(CompatProtocol protocol) {
@@ -185,7 +198,7 @@ class RealServersTest {
         String real = System.getProperty("real." + name);
         if (real != null) {
             try (Target realServer =
-                    new Target(latchkey.client(), real, URI.create(real).getPort() + 1_000)) {
+                    new Target(REAL_CLIENT, real, URI.create(real).getPort() + 1_000)) {
                 record(realServer, result);
             }
             Files.writeString(file, result.encodePrettily() + "\n");
@@ -230,7 +243,42 @@ class RealServersTest {
                 }
             }
             compare("spring", latchkey, "/spring");
+            if (directory != null) {
+                compareGenerated(latchkey, System.getProperty("real.spring"), Path.of(directory));
+            }
         }
+    }
+
+    /** These responses are not recorded, because {@link SpringBootLoadersTest} covers the files without a server. */
+    private static void compareGenerated(HttpTestServer latchkey, String address, Path directory) throws Exception {
+        long seed = Long.getLong("test.seed", 1);
+        Random seeds = new Random(seed);
+        List<String> differences = new ArrayList<>();
+        try (Target real = new Target(REAL_CLIENT, address, 0);
+                Target ours = new Target(latchkey.client(), "http://127.0.0.1:" + latchkey.port() + "/spring", 0)) {
+            latchkey.publish("texts", "texts.yml", GeneratedFiles.PLACEHOLDER_VALUES);
+            Files.writeString(directory.resolve("texts.yml"), GeneratedFiles.PLACEHOLDER_VALUES);
+            for (int i = 0; i < GENERATED_FILES; i++) {
+                GeneratedFiles generator = new GeneratedFiles(seeds.nextLong());
+                String key =
+                        "generated" + i + List.of(".yml", ".properties", ".txt").get(i % 3);
+                String text = List.of(generator.yaml(), generator.properties(), generator.text())
+                        .get(i % 3);
+                boolean plain = key.endsWith(".txt");
+                latchkey.publish(plain ? "texts" : "generated" + i, key, text);
+                Files.writeString(directory.resolve(key), text);
+                JsonObject exchange = new JsonObject()
+                        .put("ask", plain ? "GET /texts/default/main/" + key : "GET /generated" + i + "/default");
+                JsonObject expected = real.send(exchange);
+                JsonObject response = ours.send(exchange);
+                // The real server's status for a malformed file depends on the class of the exception.
+                boolean bothFail = expected.getInteger("status") >= 400 && response.getInteger("status") >= 400;
+                if (!bothFail && !response.equals(expected)) {
+                    differences.add("%n%s%nreal: %s%nours: %s".formatted(text, expected, response));
+                }
+            }
+        }
+        assertThat(differences).as("seed %d", seed).isEmpty();
     }
 
     @Test

@@ -74,9 +74,8 @@ class NoJvmFlagsTest {
         return String.join(
                 File.pathSeparator,
                 all.stream()
-                        .filter(
-                                entry -> !entry.matches(
-                                        ".*(junit|logback|curator|zookeeper|epoll|archunit|assertj|snakeyaml-\\d|spring).*\\.jar"))
+                        .filter(entry -> !entry.matches(
+                                ".*(junit|logback|curator|zookeeper|epoll|archunit|assertj|spring(?!-core)).*\\.jar"))
                         .toList());
     }
 }

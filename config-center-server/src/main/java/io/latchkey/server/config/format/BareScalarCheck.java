@@ -2,11 +2,8 @@ package io.latchkey.server.config.format;
 
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Shape;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Detects a well-formed value that replaces a whole document by mistake, such as the name of a file. */
 public final class BareScalarCheck {
@@ -31,21 +28,19 @@ public final class BareScalarCheck {
                             .allMatch(document -> document.shape() == Shape.SCALAR);
         } catch (ExpansionBudget.ExceededException e) {
             return false;
-        } catch (MalformedValueException | YamlEngineException e) {
+        } catch (MalformedValueException e) {
             return false; // The syntax check reports this.
         }
     }
 
-    private static boolean hasOnlyScalars(String yaml) {
-        boolean found = false;
-        for (Event event : YamlFlattener.events(yaml)) {
-            if (event instanceof CollectionStartEvent) {
-                return false;
-            }
-            found |= event instanceof ScalarEvent scalar
-                    && !(scalar.isPlain() && scalar.getValue().isEmpty());
-        }
-        return found;
+    private static boolean hasOnlyScalars(String yaml) throws MalformedValueException {
+        List<YamlNode> roots = ExpansionBudget.temporary(() -> YamlParser.parse(yaml)).stream()
+                .map(YamlNode.Child::node)
+                .toList();
+        return roots.stream().allMatch(root -> root.shape() == Shape.SCALAR)
+                && roots.stream()
+                        .anyMatch(
+                                root -> root.value() != null || !root.literal().isEmpty());
     }
 
     /** Returns null unless a scalar replaces properties. The fault quotes nothing, because a writer may lack read permission. */

@@ -26,8 +26,6 @@ final class ParserMessages {
             "could not find expected ':'",
             "expected ',' or '[]}]'",
             "expected the node content",
-            "Number of aliases for non-scalar nodes exceeds the specified max=\\d+",
-            "a value does not match its tag",
             "Unknown token|Duplicate key|Table redefined|Illegal control character|Number out of bounds",
             "(?:Newline|Comment|Trailing comma) not permitted",
             "Zero-prefixed ints are not valid",
@@ -49,7 +47,7 @@ final class ParserMessages {
             Map.entry("Illegal unquoted character", "a line break or control character in a string must be escaped"),
             Map.entry("character escape", BAD_ESCAPE),
             // YAML
-            Map.entry("(TAB)", "tabs must not be used for indentation"),
+            Map.entry("(TAB)", "a tab is not allowed here; replace it with spaces"),
             Map.entry("cannot start any token", "a value that starts with this character must be quoted"),
             Map.entry("expected <block end>", "unexpected content; check the indentation and the quotes"),
             Map.entry("unexpected end of stream", UNCLOSED),
@@ -58,7 +56,6 @@ final class ParserMessages {
             Map.entry("escape character", BAD_ESCAPE),
             Map.entry("escape sequence", BAD_ESCAPE),
             Map.entry("tag handle", BAD_TAG),
-            Map.entry("constructor for the tag", BAD_TAG),
             // TOML
             Map.entry("Premature end of file", UNCLOSED),
             Map.entry("More data after value", "unexpected content after the value"),

@@ -31,7 +31,7 @@ final class PropertiesScanner {
 
     /**
      * As in Spring Boot, {@code #---} is an ordinary comment if it directly follows a comment with the same prefix, or
-     * if another comment follows it before any property.
+     * if another comment follows it before any property that has a name.
      */
     private void scan(Iterator<String> lines) {
         StringBuilder entry = new StringBuilder();
@@ -52,7 +52,7 @@ final class PropertiesScanner {
             boolean continued = isContinued(line);
             entry.append(line, 0, line.length() - (continued ? 1 : 0));
             if (!entry.isEmpty() && (!continued || !lines.hasNext())) {
-                if (divided) {
+                if (divided && SEPARATORS.indexOf(entry.charAt(0)) < 0) {
                     endDocument();
                     divided = false;
                 }
@@ -70,25 +70,34 @@ final class PropertiesScanner {
     }
 
     private void addEntry(String entry, int line) {
-        int end = 0;
-        while (end < entry.length() && (BLANKS + SEPARATORS).indexOf(entry.charAt(end)) < 0) {
-            end += entry.charAt(end) == '\\' ? 2 : 1;
-        }
+        int end = find(entry, 0, BLANKS + SEPARATORS);
         int next = skipBlanks(entry, end);
         lastHadSeparator = next < entry.length() && SEPARATORS.indexOf(entry.charAt(next)) >= 0;
         String name = unescape(entry.substring(0, end));
-        String value = unescape(entry.substring(lastHadSeparator ? skipBlanks(entry, next + 1) : next));
+        int start = lastHadSeparator ? skipBlanks(entry, next + 1) : next;
         if (!name.endsWith("[]")) {
-            add(name, value, line);
+            add(name, unescape(entry.substring(start)), line);
             return;
         }
         // Spring Boot expands hosts[]=a, b to hosts[0] and hosts[1].
-        ExpansionBudget.chargeBriefly(ExpansionBudget.ENTRY_BYTES
-                * value.chars().filter(c -> c == ',').count());
-        String[] elements = value.split(",", -1);
-        for (int i = 0; i < elements.length; i++) {
-            add(name.substring(0, name.length() - 1) + i + "]", elements[i].stripLeading(), line);
+        int index = 0;
+        do {
+            int comma = find(entry, start, ",");
+            add(
+                    name.substring(0, name.length() - 1) + index++ + "]",
+                    unescape(entry.substring(skipBlanks(entry, start), comma)),
+                    line);
+            start = comma + 1;
+        } while (start < entry.length());
+    }
+
+    /** Returns the position of the first of these characters that is not escaped, or the end. */
+    private static int find(String entry, int from, String characters) {
+        int index = from;
+        while (index < entry.length() && characters.indexOf(entry.charAt(index)) < 0) {
+            index += entry.charAt(index) == '\\' ? 2 : 1;
         }
+        return index;
     }
 
     private void add(String name, String value, int line) {

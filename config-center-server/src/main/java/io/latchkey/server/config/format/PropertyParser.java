@@ -60,7 +60,9 @@ public final class PropertyParser {
     }
 
     private static List<Document> flatten(ValueFormat format, byte[] value) throws MalformedValueException {
-        SyntaxFault fault = SyntaxValidator.faultWithinBudget(format, value);
+        // YAML is checked while it is parsed.
+        SyntaxFault fault =
+                SyntaxValidator.faultWithinBudget(format == ValueFormat.YAML ? ValueFormat.TEXT : format, value);
         if (fault != null) {
             throw new MalformedValueException(fault);
         }
@@ -81,6 +83,6 @@ public final class PropertyParser {
     }
 
     static String childName(String path, String name) {
-        return path.isEmpty() || name.startsWith("[") ? path + name : path + "." + name;
+        return path.isBlank() ? name : name.startsWith("[") ? path + name : path + "." + name;
     }
 }

@@ -2,6 +2,7 @@ package io.latchkey.server.config.format;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.latchkey.server.common.ExpansionBudget;
+import io.latchkey.server.config.format.YamlNode.Child;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
@@ -21,10 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Validates the values of one request against their JSON Schemas, within one {@link CpuBudget}. It blocks, so it must not
@@ -70,14 +69,8 @@ public final class SchemaValidator {
             budget.check();
             return ExpansionBudget.temporary(() -> ExpansionBudget.document(() -> firstFault(schema, format, text)))
                     .orElse(null);
-        } catch (MarkedYamlEngineException e) {
-            return whole(UNREADABLE
-                    + e.getProblemMark()
-                            .map(mark -> "line " + (mark.getLine() + 1) + ": ")
-                            .orElse("")
-                    + ParserMessages.reason(e.getProblem()));
-        } catch (IOException | YamlEngineException e) {
-            return whole(UNREADABLE + ParserMessages.reason(e.getMessage()));
+        } catch (MalformedValueException e) {
+            return e.fault();
         } catch (SchemaException | PatternSyntaxException e) {
             return whole("invalid schema: " + e.getMessage());
         } catch (CpuBudget.ExceededException | ExpansionBudget.ExceededException e) {
@@ -90,14 +83,19 @@ public final class SchemaValidator {
         }
     }
 
-    private Optional<SyntaxFault> firstFault(JsonObject schema, ValueFormat format, String text) throws IOException {
-        budget.stop(); // The estimate takes linear time, and must not reduce the time that the schema may use.
+    private Optional<SyntaxFault> firstFault(JsonObject schema, ValueFormat format, String text)
+            throws MalformedValueException {
+        List<?> documents;
+        budget.stop(); // Parsing must not reduce the time that the schema may use.
         try {
             DocumentTrees.charge(format, text);
+            documents = documents(format, text);
+        } catch (IOException e) {
+            return Optional.of(whole(UNREADABLE + ParserMessages.reason(e.getMessage())));
         } finally {
             budget.start();
         }
-        for (Object document : documents(format, text)) {
+        for (Object document : documents) {
             SyntaxFault fault = fault(schema, json(document));
             if (fault != null) {
                 return Optional.of(fault);
@@ -160,13 +158,9 @@ public final class SchemaValidator {
         return location.substring(location.lastIndexOf('/') + 1);
     }
 
-    private static Iterable<?> documents(ValueFormat format, String text) throws IOException {
+    private static List<?> documents(ValueFormat format, String text) throws IOException, MalformedValueException {
         return switch (format) {
-            case YAML ->
-                new Load(YamlFlattener.settings(text)
-                                .setSchema(new Yaml11Schema())
-                                .build())
-                        .loadAllFromString(text);
+            case YAML -> YamlParser.parse(text).stream().map(Child::node).toList();
             case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));
             case PROPERTIES -> {
                 Properties properties = new Properties();
@@ -181,6 +175,7 @@ public final class SchemaValidator {
     private @Nullable Object json(@Nullable Object value) {
         ExpansionBudget.charge(VALUE_BYTES);
         return switch (value) {
+            case YamlNode node -> json(contents(node));
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> members = new TreeMap<>();
                 map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
@@ -194,6 +189,15 @@ public final class SchemaValidator {
             case null -> null;
             case Number _, Boolean _ -> value;
             default -> value.toString();
+        };
+    }
+
+    private static @Nullable Object contents(YamlNode node) {
+        return switch (node.shape()) {
+            case SCALAR -> node.value();
+            case SEQUENCE -> node.children().stream().map(Child::node).toList();
+            case MAPPING ->
+                node.children().stream().collect(Collectors.toMap(Child::key, Child::node, (_, last) -> last));
         };
     }
 

@@ -20,33 +20,14 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.DocumentStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.MappingStartEvent;
-import org.snakeyaml.engine.v2.events.NodeEvent;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.ReaderException;
-import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.resolver.CoreScalarResolver;
-import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 
 /**
  * Checks that a value is well-formed in a format. Time and memory are bounded by the input size, regardless of content.
@@ -92,7 +73,7 @@ public final class SyntaxValidator {
         }
         return switch (format) {
             case PROPERTIES -> PropertiesSyntax.fault(text);
-            case YAML -> YamlSyntax.fault(text);
+            case YAML -> yamlFault(text);
             case JSON -> JsonSyntax.fault(text);
             case TOML -> TomlSyntax.fault(text);
             default -> null;
@@ -119,6 +100,15 @@ public final class SyntaxValidator {
                 sound,
                 sound.length(),
                 "invalid UTF-8 byte 0x%02x; save the text as UTF-8".formatted(value[in.position()] & 0xff));
+    }
+
+    private static @Nullable SyntaxFault yamlFault(String text) {
+        try {
+            YamlParser.parse(text);
+            return null;
+        } catch (MalformedValueException e) {
+            return e.fault();
+        }
     }
 
     /** Java's parser accepts almost anything. It rejects a malformed {@code \\u} escape, but without a location. */
@@ -200,101 +190,6 @@ public final class SyntaxValidator {
                         : SyntaxFault.at(
                                 e.getLocation().getLineNumber(), e.getLocation().getColumnNumber(), reason);
             }
-        }
-    }
-
-    /** Checks one or more YAML documents. Only parser events are examined, so aliases are never expanded. */
-    private static final class YamlSyntax {
-        private static final int DEPTH_MAX = 200;
-        private static final String MERGE = "<<";
-        private static final ScalarResolver SCALARS = new CoreScalarResolver(false);
-
-        private final Deque<Level> levels = new ArrayDeque<>();
-        private final Set<Anchor> anchors = new HashSet<>();
-
-        /** An open sequence or mapping. */
-        private static final class Level {
-            final Set<String> names = new HashSet<>();
-            final boolean mapping;
-            boolean nameIsNext = true;
-
-            Level(boolean mapping) {
-                this.mapping = mapping;
-            }
-        }
-
-        private YamlSyntax() {}
-
-        static @Nullable SyntaxFault fault(String text) {
-            YamlSyntax syntax = new YamlSyntax();
-            try {
-                for (Event event : YamlFlattener.events(text)) {
-                    String problem = syntax.problem(event);
-                    if (problem != null) {
-                        return at(event.getStartMark(), problem);
-                    }
-                }
-                return null;
-            } catch (MarkedYamlEngineException e) {
-                return at(e.getProblemMark(), ParserMessages.reason(e.getProblem()));
-            } catch (ReaderException e) {
-                return SyntaxFault.at(
-                        text,
-                        text.offsetByCodePoints(0, Math.min(e.getPosition(), text.codePointCount(0, text.length()))),
-                        "the character U+%04X is not allowed".formatted(e.getCodePoint()));
-            }
-        }
-
-        private static SyntaxFault at(Optional<Mark> mark, String reason) {
-            return mark.map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, reason))
-                    .orElseGet(() -> SyntaxFault.at(1, 1, reason));
-        }
-
-        private @Nullable String problem(Event event) {
-            switch (event) {
-                case DocumentStartEvent _ -> anchors.clear();
-                case CollectionEndEvent _ ->
-                    ExpansionBudget.release(
-                            (long) NAME_BYTES * levels.pop().names.size());
-                case NodeEvent node -> {
-                    ExpansionBudget.charge(YamlFlattener.tagLength(node));
-                    if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
-                        return "undefined alias; define its anchor first, or quote a value that starts with *";
-                    }
-                    String twice = onNodeStart(node);
-                    if (!(node instanceof AliasEvent)) {
-                        node.getAnchor().filter(anchors::add).ifPresent(added -> ExpansionBudget.charge(NAME_BYTES));
-                    }
-                    if (node instanceof CollectionStartEvent) {
-                        levels.push(new Level(node instanceof MappingStartEvent));
-                    }
-                    return levels.size() > DEPTH_MAX
-                            ? "the document must not be nested more than " + DEPTH_MAX + " levels deep"
-                            : twice;
-                }
-                default -> {}
-            }
-            return null;
-        }
-
-        /** Handles the start of a key or value. */
-        private @Nullable String onNodeStart(NodeEvent node) {
-            Level level = levels.peek();
-            if (level == null || !level.mapping) {
-                return null;
-            }
-            boolean name = level.nameIsNext;
-            level.nameIsNext = !name;
-            if (name && node instanceof ScalarEvent scalar && !scalar.getValue().equals(MERGE)) {
-                ExpansionBudget.charge(NAME_BYTES);
-                // 1 and "1" are different keys, but pool and "pool" are the same.
-                boolean text = !scalar.isPlain()
-                        || SCALARS.resolve(scalar.getValue(), true).equals(Tag.STR);
-                return level.names.add((text ? "\"" : "") + scalar.getValue())
-                        ? null
-                        : "duplicate key '" + scalar.getValue() + "'";
-            }
-            return null;
         }
     }
 

@@ -59,11 +59,14 @@ public final class Comments {
     }
 
     /** Formats a comment as a line of a file, or returns an empty string if there is none. */
-    static String line(String indent, @Nullable String comment) {
+    static String line(@Nullable String comment) {
+        String text = oneLine(comment);
+        return text.isEmpty() ? "" : "# " + text + "\n";
+    }
+
+    static String oneLine(@Nullable String comment) {
         FileText.chargeOutput(Objects.requireNonNullElse(comment, ""), Character.MAX_VALUE);
-        return comment == null || comment.isBlank()
-                ? ""
-                : indent + "# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ") + "\n";
+        return comment == null || comment.isBlank() ? "" : comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
     }
 
     private String above(Property property, Property previous) {

@@ -131,7 +131,7 @@ final class EnvFile {
                 throw new ConversionException("'" + name + "' is not a valid name in a .env file; use another format");
             }
             FileText.chargeOutput(name + variable.getValue(), Character.MAX_VALUE);
-            file.append(Comments.line("", comments.get(name)));
+            file.append(Comments.line(comments.get(name)));
             file.append(name).append('=').append(quote(variable.getValue())).append('\n');
         }
         return file.toString();

@@ -92,8 +92,8 @@ public enum FileFormat {
     String write(Map<String, String> properties, Map<String, String> comments) throws ConversionException {
         return switch (this) {
             case PROPERTIES -> PropertiesWriter.write(properties, comments);
-            case YAML -> NestedWriter.yaml(properties, comments);
-            case JSON -> NestedWriter.json(properties);
+            case YAML -> YamlWriter.write(properties, comments);
+            case JSON -> JsonWriter.write(properties);
             case ENV -> EnvFile.write(properties, comments);
         };
     }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.Property;
+import io.latchkey.server.config.format.SyntaxFault;
+import io.latchkey.server.config.format.YamlAmbiguityCheck;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,7 +29,7 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
     /** Invisible characters, and the full-width separators that an input method substitutes. */
     private static final Pattern MISTYPED = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}\\uFF1A\\uFF1D&&[^ ]]");
     /** Text that other formats strip from a value, but a properties file does not. */
-    private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("^([\"']).*\\1$|\\h#\\h|\\h$");
+    private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("^([\"']).*\\1$|\\h#\\h|^[\\h&&[^ \\t]]|\\h$");
 
     /** @throws ConversionException if the file is malformed or ambiguous */
     public SplitFile split(String fileName, FileFormat format, byte[] content) throws ConversionException {
@@ -38,6 +40,12 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
     }
 
     private SplitFile splitText(String fileName, FileFormat format, String text) throws ConversionException {
+        List<SyntaxFault> mistyped =
+                format == FileFormat.YAML ? YamlAmbiguityCheck.mistypedSeparators(text) : List.of();
+        if (!mistyped.isEmpty()) {
+            throw new ConversionException(
+                    mistyped.get(0).line(), mistyped.get(0).message());
+        }
         List<Property> parsed = format.parse(text);
         if (parsed.isEmpty()) {
             throw new ConversionException("the file contains no properties");
@@ -55,7 +63,7 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
                     && LOOKS_LIKE_SYNTAX.matcher(property.value()).find()) {
                 ExpansionBudget.chargeEntry(property.name(), "");
                 warnings.add("line " + property.line() + ": the value of '" + property.name()
-                        + "' includes quotes, a # comment or trailing spaces, as it does when Java reads the file");
+                        + "' includes quotes, a # comment or invisible spaces, as it does when Java reads the file");
             }
         }
         return new KeyLayout(namespace, existing, warnings).place(properties, Comments.read(format, text, parsed));

@@ -41,12 +41,20 @@ final class KeyLayout {
                 .filter(name -> name.contains("/") || new ConfigKey(namespace, keyOf(name)).validationError() != null)
                 .map(PropertyNames::unit)
                 .collect(Collectors.toSet());
+        // The order of rules such as access[/public/**] and access[**] matters, and only a document keeps it.
+        Set<String> orderedMaps = unsplittable.stream()
+                .filter(unit -> unit.contains("["))
+                .map(KeyLayout::mapOf)
+                .collect(Collectors.toSet());
+        Set<String> existingUnits =
+                existing.keySet().stream().map(PropertyNames::unit).collect(Collectors.toSet());
         Map<String, String> values = new TreeMap<>();
         Map<String, String> descriptions = new TreeMap<>();
         Map<String, Map<String, String>> files = new TreeMap<>();
         for (Property property : properties) {
             String name = property.name();
-            if (unsplittable.contains(PropertyNames.unit(name))) {
+            String unit = PropertyNames.unit(name);
+            if (unsplittable.contains(unit) || (orderedMaps.contains(mapOf(unit)) && !existingUnits.contains(unit))) {
                 addToFile(property, files);
                 continue;
             }
@@ -61,6 +69,11 @@ final class KeyLayout {
         rejectLeftoverItems(properties, values.keySet());
         files.forEach((key, content) -> values.put(key, PropertiesWriter.write(content, comments)));
         return new SplitFile(values, descriptions, properties.size(), List.copyOf(warnings));
+    }
+
+    /** Returns the name up to and including its first bracket, or nothing. */
+    private static String mapOf(String name) {
+        return name.substring(0, name.indexOf('[') + 1);
     }
 
     /** A key such as {@code level.org.yaml} would be a document. {@code level.org/yaml} is the same property. */

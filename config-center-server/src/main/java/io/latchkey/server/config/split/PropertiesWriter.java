@@ -10,7 +10,7 @@ final class PropertiesWriter {
     static String write(Map<String, String> properties, Map<String, String> comments) {
         StringBuilder file = new StringBuilder();
         properties.forEach((name, value) -> {
-            file.append(Comments.line("", comments.get(name)));
+            file.append(Comments.line(comments.get(name)));
             escape(name, "\\ =:#!", file);
             file.append(value.startsWith(" ") ? "=\\" : "=");
             escape(value, "\\", file);

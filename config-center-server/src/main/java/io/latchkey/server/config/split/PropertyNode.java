@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Properties nested into mappings and lists, such that flattening them restores exactly their names. */
@@ -13,24 +14,31 @@ final class PropertyNode {
     /** SnakeYAML rejects more than 50 levels. */
     private static final int DEPTH_MAX = 32;
 
-    private static final int NODE_BYTES = 250;
+    /** Includes the nodes from which SnakeYAML writes it. */
+    private static final int NODE_BYTES = 500;
+
+    /** Booleans, and the numbers that a double prints unchanged. */
+    private static final Pattern TYPED =
+            Pattern.compile("true|false|0|-?[1-9]\\d{0,14}|-?(?:0|[1-9]\\d{0,5})\\.(?:0|\\d{0,2}[1-9])");
 
     private final Map<String, PropertyNode> children = new LinkedHashMap<>();
     private final @Nullable String property;
+    private final String value;
 
-    private PropertyNode(@Nullable String property, int depth) {
+    private PropertyNode(@Nullable String property, String value, int depth) {
         // The file has up to two lines for a node, indented by two spaces per level.
         ExpansionBudget.charge(NODE_BYTES + FileText.OUTPUT_COPIES * 4L * depth);
         this.property = property;
+        this.value = value;
     }
 
-    static PropertyNode of(Set<String> names) {
-        PropertyNode root = new PropertyNode(null, 0);
-        names.forEach(name -> root.add(name, names));
+    static PropertyNode of(Map<String, String> properties) {
+        PropertyNode root = new PropertyNode(null, "", 0);
+        properties.forEach((name, value) -> root.add(name, value, properties.keySet()));
         return root;
     }
 
-    private void add(String name, Set<String> names) {
+    private void add(String name, String value, Set<String> names) {
         PropertyNode node = this;
         int start = 0;
         int depth = 0;
@@ -45,18 +53,28 @@ final class PropertyNode {
             // A property cannot also be a mapping, so "a.b" becomes a sibling of the property "a".
             if (boundary && !names.contains(name.substring(0, i))) {
                 int level = depth;
-                node = node.children.computeIfAbsent(name.substring(start, i), key -> new PropertyNode(null, level));
+                node = node.children.computeIfAbsent(
+                        name.substring(start, i), key -> new PropertyNode(null, "", level));
                 start = c == '.' ? i + 1 : i;
             }
             bracketed = c == '[' || (bracketed && c != ']');
         }
-        node.children.put(name.substring(start), new PropertyNode(name, depth));
+        node.children.put(name.substring(start), new PropertyNode(name, value, depth));
     }
 
     /** Returns the full name of a leaf, or null for a mapping or list. */
     @Nullable
     String property() {
         return property;
+    }
+
+    String value() {
+        return value;
+    }
+
+    /** Returns whether the value is written without quotes. */
+    boolean isTyped() {
+        return TYPED.matcher(value).matches();
     }
 
     Map<String, PropertyNode> children() {

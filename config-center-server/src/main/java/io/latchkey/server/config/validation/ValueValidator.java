@@ -10,7 +10,7 @@ import io.latchkey.server.config.format.SyntaxFault;
 import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.format.ValueFormat;
-import io.latchkey.server.config.format.Yaml11AmbiguityCheck;
+import io.latchkey.server.config.format.YamlAmbiguityCheck;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
@@ -124,7 +124,7 @@ public final class ValueValidator {
                 issues.add(new ValidationIssue(key, format, fault, false));
                 rejected |= Objects.requireNonNullElse(candidate.level(), settings.check(key)) != CheckLevel.WARN;
             } else if (yaml != null && doubtCharacters <= DOUBT_CHARACTERS_MAX) {
-                for (SyntaxFault doubt : Yaml11AmbiguityCheck.differences(yaml)) {
+                for (SyntaxFault doubt : YamlAmbiguityCheck.differences(yaml)) {
                     doubtCharacters += 2L * key.length() + doubt.message().length();
                     ExpansionBudget.chargeCopy(ExpansionBudget.ENTRY_BYTES + ExpansionBudget.bytes(doubt.message()));
                     if (doubtCharacters > DOUBT_CHARACTERS_MAX) {

@@ -296,6 +296,11 @@ public final class ProblemException extends RuntimeException {
                         + "' or the previous rule, or restart the client without those keys");
     }
 
+    /** A stored file that a response needs cannot be parsed. */
+    public static ProblemException unreadableFile(String detail) {
+        return of(500, "malformed", "Value does not match its declared format", detail);
+    }
+
     public static ProblemException overloaded(String detail) {
         return of(503, "overloaded", "Server overloaded", detail);
     }

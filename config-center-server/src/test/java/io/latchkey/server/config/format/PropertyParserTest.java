@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.StringReader;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.yaml.snakeyaml.Yaml;
 
 class PropertyParserTest {
     private static List<String> parse(ValueFormat format, String text) throws MalformedValueException {
@@ -40,7 +37,7 @@ class PropertyParserTest {
                         ValueFormat.YAML,
                         "\uFEFFa: &a {x: on, y: '010'}\nb:\n  <<: *a\n  y: 010\n---\n---\n404:\n- ~\n- []"
                                 .replace("\n", end)))
-                .containsExactly("1:a.x=true 1:a.y=010 4:b.y=8 1:b.x=true", "8:[404][0]= 9:[404][1]=");
+                .containsExactly("1:a.x=true 1:a.y=010 1:b.x=true 4:b.y=8", "8:[404][0]= 9:[404][1]=");
         assertThat(parse(ValueFormat.PROPERTIES, "\uFEFFa=1\\\n#---\n\na : 2\n#---\nh[]=x, y".replace("\n", end)))
                 .containsExactly("1:a=1#--- 4:a=2", "6:h[0]=x 6:h[1]=y");
         assertThat(parse(ValueFormat.JSON, "\uFEFF{\"a\":\n{\"b\": [1.10,\nnull]}}".replace("\n", end)))
@@ -48,20 +45,8 @@ class PropertyParserTest {
     }
 
     @Test
-    void scalars_resolve_as_in_snakeyaml() throws Exception {
-        Random random = new Random(1);
-        Yaml reference = new Yaml();
-        for (int i = 0; i < 5_000; i++) {
-            String text = "a: " + randomText(random, 1, "", "", "-", "+")
-                    + randomText(
-                            random,
-                            4,
-                            "0 1 7 9 _1 0_ . e e-3 :30 0x 0b 0o F on No yEs TRUE .inf .NaN ~ null".split(" ", -1));
-            Map<String, Object> expected = reference.load(text);
-            assertThat(parse(ValueFormat.YAML, text))
-                    .as(text)
-                    .containsExactly("1:a=" + Objects.toString(expected.get("a"), ""));
-        }
+    void an_empty_mapping_has_no_property() throws Exception {
+        assertThat(parse(ValueFormat.YAML, "a: {}\nb: []")).containsExactly("2:b=");
     }
 
     @Test

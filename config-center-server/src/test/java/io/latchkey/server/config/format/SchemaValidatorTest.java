@@ -78,15 +78,6 @@ class SchemaValidatorTest {
     }
 
     @Test
-    void excessive_yaml_alias_expansion_is_rejected() {
-        StringBuilder laughs = new StringBuilder("a0: &a0 [1, 1]\n");
-        for (int i = 1; i < 24; i++) {
-            laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
-        }
-        assertInvalid(ValueFormat.YAML, laughs.toString(), "", "limit of 128 MB");
-    }
-
-    @Test
     void linter_rejects_unknown_types_invalid_patterns_and_external_references() {
         assertThat(JsonSchemaLinter.validationError(SCHEMA)).isNull();
         assertThat(JsonSchemaLinter.validationError(
@@ -149,12 +140,12 @@ class SchemaValidatorTest {
         "10.0.0.1, string,",
     })
     void yaml_scalars_are_typed_as_in_spring_and_ambiguous_ones_are_reported(
-            String value, String type, @Nullable String springValue) {
+            String value, String type, @Nullable String springValue) throws MalformedValueException {
         String schema = "{\"properties\": {\"it\": {\"type\": \"" + type + "\"}}}";
         String text = "# what it is\nit: " + value;
         assertThat(isValid(schema, ValueFormat.YAML, text)).isTrue();
         SyntaxFault difference =
-                Yaml11AmbiguityCheck.differences(text).stream().findFirst().orElse(null);
+                YamlAmbiguityCheck.differences(text).stream().findFirst().orElse(null);
         if (springValue == null) {
             assertThat(difference).isNull();
         } else {
@@ -163,27 +154,27 @@ class SchemaValidatorTest {
             assertThat(difference.message())
                     .contains((type.equals("boolean") ? "a boolean" : "a number") + " for Spring")
                     .doesNotContain(value);
-            assertThat(Yaml11Schema.value(Yaml11Schema.tag(value), value)).hasToString(springValue);
+            assertThat(YamlFlattener.parse(text).get(0).values()).containsEntry("it", springValue);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"server:\n  port:\u00a08080", "server:\n  port\uff1a8080"})
     void key_with_a_full_width_colon_or_no_break_space_is_reported(String text) {
-        SyntaxFault fault = Yaml11AmbiguityCheck.differences(text).get(0);
+        SyntaxFault fault = YamlAmbiguityCheck.differences(text).get(0);
         assertThat(fault.line()).isEqualTo(2);
         assertThat(fault.message()).contains("is one string").doesNotContain("8080");
-        assertThat(Yaml11AmbiguityCheck.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
+        assertThat(YamlAmbiguityCheck.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
                 .isEmpty();
     }
 
     @Test
     void every_ambiguous_value_of_a_file_is_reported() {
-        assertThat(Yaml11AmbiguityCheck.differences(
+        assertThat(YamlAmbiguityCheck.differences(
                         "version: 1.10\nname: shop\ncountry: NO\n---\ncodes: [020, 7, '030']"))
                 .extracting(SyntaxFault::line)
                 .containsExactly(1, 3, 5);
-        assertThat(Yaml11AmbiguityCheck.differences("- NO\n".repeat(5_000)))
+        assertThat(YamlAmbiguityCheck.differences("- NO\n".repeat(5_000)))
                 .hasSize(1_001)
                 .last()
                 .satisfies(last -> assertThat(last.message()).contains("not listed"));

@@ -47,7 +47,7 @@ class SyntaxValidatorTest {
     void valid_real_world_documents_are_accepted() {
         assertValid(JSON, "\uFEFF{\"a\": [1, 2.5e3, null]}\r\n");
         assertValid(JSON, "true");
-        assertValid(YAML, "\uFEFFa: 1\r\nb: &x [1, 2]\r\nc: *x\r\n---\r\nd: !Ref e\r\n");
+        assertValid(YAML, "\uFEFFa: 1\r\nb: &x [1, 2]\r\nc: *x\r\n---\r\nd: !!str 1\r\n");
         assertValid(YAML, "");
         assertValid(YAML, "base: &base {a: 1}\nother:\n  <<: *base\n  <<: *base\n  1: one\n  \"1\": text\n");
         assertValid(TOML, "\uFEFF[a.b]\r\nc = 1979-05-27T07:32:00Z\r\n");
@@ -76,6 +76,9 @@ class SyntaxValidatorTest {
         assertInvalid(YAML, "pool: 1\n\"pool\": 2", 2, 1, "duplicate key 'pool'");
         assertInvalid(YAML, "a: 1\nb: *c", 2, 4, "undefined alias");
         assertInvalid(YAML, "a: 1\nb: \u0001", 2, 4, "U+0001");
+        assertInvalid(YAML, "pool:\n  min: 1\n\t\n  max: 9", 3, 1, "tab");
+        assertInvalid(YAML, "a: 'x\u2028y'\nb: !prod", 2, 4, "quote a value that starts with !");
+        assertInvalid(YAML, "pages:\n- 404: a", 2, 1, "within a list must be a string");
         assertInvalid(TOML, "a = 1\nb = = 2", 2, 5, "Unknown token");
         assertInvalid(XML, "<a>\n <b></a>", 2, 7, "end tag");
         assertInvalid(PROPERTIES, "# \\u\na=1\nb=c:\\users", 3, 5, "four hexadecimal digits");
@@ -126,14 +129,15 @@ class SyntaxValidatorTest {
     void deep_nesting_and_entity_expansion_are_bounded() {
         assertInvalid(JSON, "[".repeat(900_000), 1, 1_002, "nesting depth");
         assertInvalid(JSON, "\n" + "1".repeat(900_000), 2, 900_001, "Number value length");
-        assertInvalid(YAML, "[".repeat(900_000), 1, 201, "levels");
-        assertInvalid(YAML, "- ".repeat(400_000), 1, 401, "levels");
+        assertInvalid(YAML, "[".repeat(900_000), 1, 52, "levels");
+        assertInvalid(YAML, "- ".repeat(400_000), 1, 103, "levels");
         assertInvalid(XML, "<a>".repeat(300_000), 1, 3_004, "elements");
         StringBuilder laughs = new StringBuilder("a0: &a0 [ha, ha]\n");
         for (int i = 1; i < 60; i++) {
             laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
-        assertValid(YAML, laughs.toString()); // 2^60 values, none of which is expanded
+        assertInvalid(YAML, laughs.toString(), 2, 1, "aliases must not add");
+        assertInvalid(YAML, "a: !!int " + "9".repeat(900_000), 1, 4, "1024 characters");
         assertValid(XML, "<!DOCTYPE a [<!ENTITY b SYSTEM 'file:///etc/passwd'><!ENTITY c '&b;&b;'>]><a>&c;</a>");
         assertThat(SyntaxValidator.fault(TOML, ("a=" + "[".repeat(900_000)).getBytes(UTF_8)))
                 .isNotNull();

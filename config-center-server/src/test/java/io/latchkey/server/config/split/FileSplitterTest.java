@@ -69,6 +69,11 @@ class FileSplitterTest {
         assertRejected("a.yaml", "a.b: 1\na:\n  b: 2", "line 3", "line 1");
         assertRejected("a.yaml", "a: 1\nspring.config.activate.onProfile: prod", "line 2", "conditional");
         assertRejected("a.yaml", "a: 1\nb:\u00a02\nc: 3", "U+00A0 on line 2");
+        assertRejected("a.yaml", "pool:\n  max:\u00a09\nname: shop", "line 2", "U+00A0");
+        assertRejected("a.yaml", "pool:\n  \"a\": 1\n  hosts:\n    -\u202fb", "line 4", "U+202F");
+        assertRejected("a.yaml", "pool:\n  max\uff1a9", "line 2", "U+FF1A");
+        assertRejected("a.yaml", "a: \u30009", "line 1", "U+3000");
+        assertRejected("a.yaml", "a: 9\u00a0# note", "line 1", "U+00A0");
         assertRejected("a.json", "[1]", "line 1", "list");
         assertRejected("a.json", "{\"a\": 1,\n}", "line 2");
         assertRejected(".env", "A='1\n2'\nB=${A}", "line 3", "single quotes");
@@ -90,6 +95,21 @@ class FileSplitterTest {
                         .values()
                         .values())
                 .containsExactly("true", "1.10", "NO", "", "010");
+    }
+
+    @Test
+    void text_may_contain_unicode_spaces_and_colons() throws Exception {
+        assertThat(split("a.yaml", "a: 10\u00a0km\nb: Error\uff1ax\nc: 'max:\u00a09'")
+                        .values()
+                        .values())
+                .containsExactly("10\u00a0km", "Error\uff1ax", "max:\u00a09");
+    }
+
+    @Test
+    void a_map_of_paths_stays_in_one_document_in_its_order() throws Exception {
+        assertThat(split("a.yaml", "rules: {'[/public/**]': open, '[/**]': user, '[**]': none}")
+                        .values())
+                .isEqualTo(Map.of("rules.properties", "rules[/public/**]=open\nrules[/**]=user\nrules[**]=none\n"));
     }
 
     @Test

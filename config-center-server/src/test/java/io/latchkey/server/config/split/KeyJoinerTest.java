@@ -125,6 +125,14 @@ class KeyJoinerTest {
         assertThat(file.warnings()).singleElement().asString().contains("db/more.yaml", "db.hosts[1]");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"YAML", "JSON", "PROPERTIES"})
+    void the_order_of_a_document_is_kept(FileFormat format) throws Exception {
+        assertThat(join(format, Map.of("a.yml", "rules: {'[/login]': open, '[/**]': user}"), Map.of())
+                        .text())
+                .containsSubsequence("[/login]", "[/**]");
+    }
+
     @Test
     void keys_that_one_file_cannot_represent_are_rejected() {
         assertThatThrownBy(() -> join(FileFormat.YAML, Map.of("application-prod.yaml", "a: 1"), Map.of()))

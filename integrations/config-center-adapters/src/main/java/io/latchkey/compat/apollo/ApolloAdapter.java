@@ -44,7 +44,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -267,7 +266,7 @@ public final class ApolloAdapter implements CompatAdapter {
         if (own.isEmpty() && shared.isEmpty()) {
             return known ? Map.of() : null;
         }
-        Map<String, String> merged = new HashMap<>(shared);
+        Map<String, String> merged = new LinkedHashMap<>(shared);
         merged.putAll(own); // A file is replaced as a whole.
         return merged;
     }
@@ -278,14 +277,17 @@ public final class ApolloAdapter implements CompatAdapter {
             String text = namespace.text(
                     ApolloNameResolver.resolveCase(name, namespace.values().keySet()));
             return text == null ? Map.of() : Map.of("content", text);
-        } else if (extent == CandidateNamespace.Extent.PART) {
-            return contents.propertiesUnder(
-                    namespace,
-                    ApolloNameResolver.resolveCase(name, namespace.values().keySet()));
         }
-        return PropertyDocument.merged(contents.documents(namespace).stream()
-                .filter(PropertyDocument::isUnconditional)
-                .toList());
+        Map<String, Object> properties = extent == CandidateNamespace.Extent.PART
+                ? contents.propertiesUnder(
+                        namespace,
+                        ApolloNameResolver.resolveCase(name, namespace.values().keySet()))
+                : PropertyDocument.merged(contents.documents(namespace).stream()
+                        .filter(PropertyDocument::isUnconditional)
+                        .toList());
+        Map<String, String> texts = new LinkedHashMap<>();
+        properties.forEach((property, value) -> texts.put(property, value.toString()));
+        return texts;
     }
 
     /** Clients keep their values on a 404, so deleting the last key must produce an empty result instead. */
@@ -303,7 +305,7 @@ public final class ApolloAdapter implements CompatAdapter {
                         .mapToLong(
                                 each -> ExpansionBudget.bytes(each.getKey()) + ExpansionBudget.bytes(each.getValue()))
                         .sum());
-        String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString()) + keys;
+        String releaseKey = TokenFormat.hash(found.toString()) + keys;
         return releaseKey.equals(request.query("releaseKey"))
                 ? NOT_MODIFIED
                 : ApiResponse.ok(new JsonObject()
@@ -315,7 +317,7 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     private static JsonObject json(Map<String, String> found) {
-        return new JsonObject(new TreeMap<>(found));
+        return new JsonObject(new LinkedHashMap<>(found));
     }
 
     // Change notifications.

@@ -7,9 +7,11 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Renders a namespace as text, for scripts and programs without an Apollo client. */
@@ -22,10 +24,15 @@ final class TextRenderer {
 
     /** Renders a properties file. A document has the single property {@code content}. */
     static ApiResponse properties(Map<String, String> found) {
-        // The escapes resemble those of JSON. The text is written, split, sorted and joined.
+        // The escapes resemble those of JSON. The text is written, split and joined.
         ExpansionBudget.charge(COPIES * JsonEncoder.length(found));
-        Properties properties = new Properties();
-        properties.putAll(found);
+        // Properties sorts its entries, unless a subclass supplies them.
+        Properties properties = new Properties() {
+            @Override
+            public Set<Map.Entry<Object, Object>> entrySet() {
+                return Collections.<Object, Object>unmodifiableMap(found).entrySet();
+            }
+        };
         StringWriter text = new StringWriter();
         try {
             properties.store(text, null);
@@ -33,7 +40,7 @@ final class TextRenderer {
             throw new UncheckedIOException(e);
         }
         // Skip the timestamp comment.
-        String lines = text.toString().lines().skip(1).sorted().collect(Collectors.joining("\n", "", "\n"));
+        String lines = text.toString().lines().skip(1).collect(Collectors.joining("\n", "", "\n"));
         return reply(TEXT, found.isEmpty() ? "" : lines);
     }
 

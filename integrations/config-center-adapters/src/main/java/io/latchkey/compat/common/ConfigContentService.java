@@ -20,6 +20,7 @@ import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestCredential;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.replica.NotServingException;
@@ -34,13 +35,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -369,13 +373,13 @@ public final class ConfigContentService {
     }
 
     /** Returns the properties under a folder, with names relative to it. Thread-safe. */
-    public Map<String, String> propertiesUnder(ClientNamespaceView namespace, String folder) {
+    public Map<String, Object> propertiesUnder(ClientNamespaceView namespace, String folder) {
         String prefix = folder + "/";
         SortedMap<String, byte[]> values = namespace.values();
         values.keySet().removeIf(key -> !key.startsWith(prefix) && !key.equals(folder + ".properties"));
         List<PropertyDocument> documents = reader.read(namespace, values);
         String dots = prefix.replace('/', '.');
-        Map<String, String> properties = new HashMap<>();
+        Map<String, Object> properties = new LinkedHashMap<>();
         PropertyDocument.merged(documents.stream()
                         .filter(PropertyDocument::isUnconditional)
                         .toList())
@@ -420,7 +424,7 @@ public final class ConfigContentService {
         /** Returns the documents in increasing precedence: the files by name, then the plain keys. */
         List<PropertyDocument> read(ClientNamespaceView namespace, SortedMap<String, byte[]> values) {
             List<PropertyDocument> documents = new ArrayList<>();
-            Map<String, String> plain = new HashMap<>();
+            Map<String, Object> plain = new TreeMap<>();
             values.forEach((key, value) -> {
                 if (PropertyFileParser.isFile(key)) {
                     List<PropertyDocument> parsed = ExpansionBudget.temporary(() ->
@@ -434,7 +438,7 @@ public final class ConfigContentService {
                     plain.put(key.replace('/', '.'), stripTrailingNewline(text));
                 }
             });
-            documents.add(new PropertyDocument("", Map.copyOf(plain), null, List.of(), null));
+            documents.add(new PropertyDocument("", Collections.unmodifiableMap(plain), null, List.of(), null));
             return documents;
         }
 
@@ -447,23 +451,25 @@ public final class ConfigContentService {
             return line.matches() ? line.group(1) : text;
         }
 
-        /** Parses a file. A malformed file yields its last valid version, or nothing if there was none. */
+        /**
+         * Parses a file. A malformed file yields its last valid version, because an error would end the watches of running
+         * applications. Without one, the request fails.
+         */
         private static List<PropertyDocument> file(ClientNamespaceView namespace, ConfigKey key, byte[] value) {
             try {
                 return PropertyFileParser.read(key.key(), value);
             } catch (MalformedFileException e) {
+                String problem = "cannot read '" + key.namespace() + "/" + key.key() + "': " + e.getMessage();
                 List<PropertyDocument> before = lastGood(namespace, key);
-                log.warn(
-                        "{}/{}: {}; clients of other configuration centers {}",
-                        key.namespace(),
-                        key.key(),
-                        e.getMessage(),
-                        before.isEmpty() ? "do not receive this key" : "keep the previous value");
+                if (before == null) {
+                    throw ProblemException.unreadableFile(problem + "; correct or delete the key");
+                }
+                log.warn("{}; clients of other configuration centers keep the previous value", problem);
                 return before;
             }
         }
 
-        private static List<PropertyDocument> lastGood(ClientNamespaceView namespace, ConfigKey key) {
+        private static @Nullable List<PropertyDocument> lastGood(ClientNamespaceView namespace, ConfigKey key) {
             ConfigTree config = new ConfigTree(namespace.tree());
             for (Revision revision :
                     config.history(key).stream().limit(FALLBACK_VERSIONS_MAX).toList()) {
@@ -477,7 +483,7 @@ public final class ConfigContentService {
                     }
                 }
             }
-            return List.of();
+            return null;
         }
     }
 }

@@ -3,25 +3,26 @@ package io.latchkey.compat.common;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.split.PropertyNames;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Profiles;
 
 /**
  * Properties that are activated together: a file, one {@code ---} section of a file, or all plain keys.
  *
  * @param name the file's key with the section number, or empty for the plain keys
+ * @param properties in file order; a value is a String, or a Boolean or Number from YAML
  * @param onProfiles expressions such as {@code prod & !eu}, one of which must match; empty for all applications
  * @param profile the profile in the file's name, or null
  * @param onPlatform the required cloud platform, or null for any
  */
 public record PropertyDocument(
         String name,
-        Map<String, String> properties,
+        Map<String, Object> properties,
         @Nullable String profile,
         List<String> onProfiles,
         @Nullable String onPlatform) {
@@ -32,7 +33,7 @@ public record PropertyDocument(
     void charge() {
         if (!name.isEmpty()) {
             ExpansionBudget.charge(ExpansionBudget.ENTRY_BYTES * (4L + properties.size() + onProfiles.size()));
-            properties.forEach(ExpansionBudget::chargeEntry);
+            properties.forEach((property, value) -> ExpansionBudget.chargeEntry(property, value.toString()));
             onProfiles.forEach(expression -> ExpansionBudget.charge(expression.length()));
         }
     }
@@ -45,13 +46,7 @@ public record PropertyDocument(
     /** Returns whether the document is active with these profiles. The platform is unknown here and is not checked. */
     public boolean isActiveFor(Collection<String> profiles) {
         return onProfiles.isEmpty()
-                || onProfiles.stream().anyMatch(expression -> {
-                    try {
-                        return ProfileExpression.matches(expression, profiles);
-                    } catch (MalformedFileException e) {
-                        throw new IllegalStateException("a parsed file contains an invalid profile expression", e);
-                    }
-                });
+                || Profiles.of(onProfiles.toArray(String[]::new)).matches(profiles::contains);
     }
 
     /** Returns an empty document for a profile. */
@@ -81,12 +76,15 @@ public record PropertyDocument(
         return String.join(",", activation().values());
     }
 
-    /** Merges documents in increasing precedence. A list is replaced as a whole. */
-    public static Map<String, String> merged(List<PropertyDocument> documents) {
-        Map<String, String> merged = new HashMap<>();
+    /**
+     * Merges documents in increasing precedence. A list is replaced as a whole. The result has the order in which Spring
+     * Boot binds a map: the highest document first.
+     */
+    public static Map<String, Object> merged(List<PropertyDocument> documents) {
+        Map<String, Object> merged = new LinkedHashMap<>();
         Set<String> defined = new HashSet<>();
         for (int i = documents.size() - 1; i >= 0; i--) {
-            Map<String, String> properties = documents.get(i).properties();
+            Map<String, Object> properties = documents.get(i).properties();
             properties.forEach((name, value) -> {
                 if (defined.isEmpty() || !defined.contains(PropertyNames.unit(name))) {
                     merged.put(name, value);

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Profiles;
 
 /** Parses a file-valued key into documents, with the same rules as the Spring Boot starter. */
 public final class PropertyFileParser {
@@ -19,6 +19,9 @@ public final class PropertyFileParser {
 
     private static final String ACTIVATE = "spring.config.activate.";
     private static final String PROFILES = "spring.profiles";
+
+    /** Bounds the recursion of Spring's parser, because each character may open a level. */
+    private static final int EXPRESSION_LENGTH_MAX = 1_000;
 
     private PropertyFileParser() {}
 
@@ -35,7 +38,11 @@ public final class PropertyFileParser {
         try {
             for (PropertyParser.Document part :
                     PropertyParser.parse(isYaml(key) ? ValueFormat.YAML : ValueFormat.PROPERTIES, value)) {
-                Map<String, String> values = isYaml(key) ? part.values() : new TreeMap<>(part.values());
+                Map<String, Object> values = new LinkedHashMap<>();
+                part.properties().forEach(property -> values.put(property.name(), property.typed()));
+                if (!isYaml(key)) {
+                    values.remove(""); // Spring Boot skips a line without a name.
+                }
                 documents.add(document(key, documents.size() + 1, values));
             }
         } catch (MalformedValueException e) {
@@ -44,24 +51,25 @@ public final class PropertyFileParser {
         return documents;
     }
 
-    private static PropertyDocument document(String key, int number, Map<String, String> all)
+    private static PropertyDocument document(String key, int number, Map<String, Object> all)
             throws MalformedFileException {
         String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
-        Map<String, String> properties = new LinkedHashMap<>();
+        Map<String, Object> properties = new LinkedHashMap<>();
         List<String> onProfiles = new ArrayList<>();
         String onPlatform = null;
-        for (Map.Entry<String, String> each : all.entrySet()) {
+        for (Map.Entry<String, Object> each : all.entrySet()) {
             ExpansionBudget.chargeEntry(folder, each.getKey());
             String name = normalize(each.getKey());
+            String text = each.getValue().toString();
             if (name.startsWith(ACTIVATE + "onprofile")) {
                 // Each expression receives the profile from the name of the file.
-                long expressions = each.getValue().chars().filter(c -> c == ',').count();
+                long expressions = text.chars().filter(c -> c == ',').count();
                 ExpansionBudget.charge(expressions * (ExpansionBudget.ENTRY_BYTES + key.length()));
-                for (String expression : each.getValue().split(",", -1)) {
+                for (String expression : text.split(",", -1)) {
                     onProfiles.add(expression.strip());
                 }
             } else if (name.equals(ACTIVATE + "oncloudplatform")) {
-                onPlatform = each.getValue();
+                onPlatform = text;
             } else if (isOldProfiles(name)) {
                 throw new MalformedFileException(
                         "spring.profiles is no longer supported; use spring.config.activate.on-profile");
@@ -77,11 +85,24 @@ public final class PropertyFileParser {
             }
         }
         for (String expression : onProfiles) {
-            ProfileExpression.matches(expression, List.of()); // Report an invalid expression now.
+            checkProfiles(expression);
         }
         ExpansionBudget.chargeEntry(key, key);
         String name = key + (number == 1 ? "" : " #" + number);
         return new PropertyDocument(name, properties, profile, List.copyOf(onProfiles), onPlatform);
+    }
+
+    private static void checkProfiles(String expression) throws MalformedFileException {
+        if (expression.length() > EXPRESSION_LENGTH_MAX) {
+            throw new MalformedFileException(
+                    "a profile expression must not exceed " + EXPRESSION_LENGTH_MAX + " characters");
+        }
+        try {
+            Profiles.of(expression);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedFileException(
+                    "invalid profile expression '" + expression + "'; use a form such as prod & (eu | us)");
+        }
     }
 
     /** Returns whether the property is meaningful only within a file, because it controls activation. */

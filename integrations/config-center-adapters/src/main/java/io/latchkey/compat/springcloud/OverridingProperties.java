@@ -12,7 +12,7 @@ import java.util.Set;
 /** The properties of documents with higher precedence, matched in any spelling as Spring Boot does. */
 final class OverridingProperties {
     private final Set<String> spellings = new HashSet<>();
-    private final Map<String, String> values = new HashMap<>();
+    private final Map<String, Object> values = new HashMap<>();
 
     /** Properties that are not list elements, and the lists of those that are. */
     private final Set<String> defined = new HashSet<>();
@@ -29,10 +29,10 @@ final class OverridingProperties {
 
     /** Returns a copy of a lower document that cannot override these properties, wherever it is served. */
     PropertyDocument removeFrom(PropertyDocument lower) {
-        Map<String, String> remaining = new LinkedHashMap<>();
+        Map<String, Object> remaining = new LinkedHashMap<>();
         lower.properties().forEach((property, value) -> {
             String list = PropertyNames.unit(property);
-            String winner = values.get(PropertyNames.relaxed(property));
+            Object winner = values.get(PropertyNames.relaxed(property));
             if (!defined.contains(PropertyNames.relaxed(list))) {
                 remaining.put(property, value);
             } else if (winner != null && list.equals(property) && !spellings.contains(property)) {

@@ -16,11 +16,11 @@ final class ProfileGroups {
     /** Excludes placeholders, which only the client can resolve. */
     private static final Pattern PROFILE = Pattern.compile("[\\p{L}\\p{N}_.+@-]+");
 
-    private final List<Map<String, String>> documents;
+    private final List<Map<String, Object>> documents;
     private final int profilesMax;
     private final Set<String> profiles = new LinkedHashSet<>();
 
-    private ProfileGroups(List<Map<String, String>> documents, int profilesMax) {
+    private ProfileGroups(List<Map<String, Object>> documents, int profilesMax) {
         this.documents = documents;
         this.profilesMax = profilesMax;
     }
@@ -58,11 +58,11 @@ final class ProfileGroups {
                 .ifPresent(document -> list(document, group).forEach(this::add));
     }
 
-    private static List<String> list(Map<String, String> document, String name) {
-        List<String> items =
-                new ArrayList<>(List.of(document.getOrDefault(name, "").split(",", -1)));
+    private static List<String> list(Map<String, Object> document, String name) {
+        List<String> items = new ArrayList<>(
+                List.of(document.getOrDefault(name, "").toString().split(",", -1)));
         for (int i = 0; document.containsKey(name + "[" + i + "]"); i++) {
-            items.add(document.getOrDefault(name + "[" + i + "]", ""));
+            items.add(document.getOrDefault(name + "[" + i + "]", "").toString());
         }
         return items.stream()
                 .map(String::strip)

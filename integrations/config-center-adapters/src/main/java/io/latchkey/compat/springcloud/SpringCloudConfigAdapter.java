@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -50,6 +49,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     /** The branch names that denote the live configuration. */
     private static final Set<String> LIVE = Set.of("", "main", "master");
 
+    private static final String BINARY = "application/octet-stream";
     private static final String STATE = "X-Config-State";
     /**
      * The header, set with {@code spring.cloud.config.headers}, that carries an application's labels for gray releases.
@@ -104,6 +104,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     private void file(ApiRequest request, String names, String label, String key) {
         Sources sources = sources(request, names, label);
         ClientDescriptor requester = identifyClient(request, sources);
+        boolean binary = acceptsBinary(request);
         boolean asItIs = "false".equalsIgnoreCase(request.query("resolvePlaceholders"));
         request.respond(contents.syncedTree().compose(tree -> {
             request.requireStillAuthorized(tree);
@@ -114,7 +115,10 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 for (String file : sources.files(key)) {
                     namespace.reader().requireUnprotected(file);
                     byte[] value = namespace.value(file);
-                    if (value != null) {
+                    if (value != null && binary) {
+                        return Future.succeededFuture(
+                                new ApiResponse(200, Map.of("Content-Type", BINARY), Buffer.buffer(value)));
+                    } else if (value != null) {
                         String text = asItIs ? null : namespace.text(file);
                         return text == null || !text.contains("${")
                                 ? Future.succeededFuture(text(Buffer.buffer(value)))
@@ -131,6 +135,14 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         }));
     }
 
+    /** Returns whether the client names the binary type, with which it downloads a file unchanged. */
+    private static boolean acceptsBinary(ApiRequest request) {
+        return request.context().parsedHeaders().accept().stream()
+                .filter(type -> type.weight() > 0)
+                .map(type -> type.value().strip())
+                .anyMatch(type -> type.equalsIgnoreCase(BINARY) || type.equalsIgnoreCase("application/*"));
+    }
+
     private static ApiResponse text(Buffer text) {
         return new ApiResponse(200, Map.of("Content-Type", "text/plain;charset=UTF-8"), text);
     }
@@ -138,13 +150,13 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     /** Decodes the value again, so that a request holds no copy of it while it waits for memory. */
     private String withPlaceholdersResolved(byte[] value, Sources sources, List<ClientNamespaceView> namespaces) {
         String text = Objects.requireNonNull(SyntaxValidator.text(value));
-        List<Map<String, String>> all = new ArrayList<>();
+        List<Map<String, Object>> all = new ArrayList<>();
         namespaces.forEach(namespace -> all.addAll(
                 sources.of(namespace.name(), contents.documents(namespace)).values()));
         return PlaceholderResolver.of(text, name -> {
-            for (Map<String, String> each : all) {
+            for (Map<String, Object> each : all) {
                 if (each.containsKey(name)) {
-                    return each.get(name);
+                    return String.valueOf(each.get(name));
                 }
             }
             return null;
@@ -286,9 +298,8 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         JsonArray list = new JsonArray();
         namespaces.forEach((name, documents) -> {
             sources.of(name, documents)
-                    .forEach((title, properties) -> list.add(new JsonObject()
-                            .put("name", title)
-                            .put("source", new JsonObject(new TreeMap<>(properties)))));
+                    .forEach((title, properties) ->
+                            list.add(new JsonObject().put("name", title).put("source", new JsonObject(properties))));
         });
         return new JsonObject()
                 .put("name", String.join(",", sources.names()))
@@ -431,7 +442,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
          * A client never drops a source that is no longer sent, so anything that can disappear is placed in a source
          * that is always present, even if empty.
          */
-        Map<String, Map<String, String>> of(String namespace, List<PropertyDocument> documents) {
+        Map<String, Map<String, Object>> of(String namespace, List<PropertyDocument> documents) {
             Map<PropertyDocument, List<PropertyDocument>> some = new LinkedHashMap<>();
             if (!isForProfile(namespace)) {
                 profiles.forEach(profile -> some.put(PropertyDocument.forProfile(profile), new ArrayList<>()));
@@ -448,13 +459,13 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                     files.add(document);
                 }
             }
-            Map<String, Map<String, String>> sources = new LinkedHashMap<>();
+            Map<String, Map<String, Object>> sources = new LinkedHashMap<>();
             sources.put(sourceName(namespace, ""), PropertyDocument.merged(keys));
             List<PropertyDocument> last = new ArrayList<>(some.keySet());
             last.sort(Comparator.comparingInt(this::place));
             Collections.reverse(last);
             for (PropertyDocument each : last) {
-                Map<String, String> properties = PropertyDocument.merged(some.getOrDefault(each, List.of()));
+                Map<String, Object> properties = PropertyDocument.merged(some.getOrDefault(each, List.of()));
                 properties.putAll(each.activation());
                 // A profile-specific file and a section of another file can have the same condition.
                 String title = sourceName(namespace, " for " + each.conditions());

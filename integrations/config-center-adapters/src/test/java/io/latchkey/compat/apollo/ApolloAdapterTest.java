@@ -304,6 +304,20 @@ class ApolloAdapterTest {
     }
 
     @Test
+    void the_order_of_a_file_is_kept_and_a_new_order_is_a_new_release() {
+        server.publish("ordered", "application.properties", "rules[/**]=user\nrules[/login]=open");
+        String path = "/apollo/configs/ordered/default/application";
+        String releaseKey = HttpTestServer.json(server.get(path)).getString("releaseKey");
+        String rules = "rules[/login]=open\nrules[/**]=user\n";
+        server.publish("ordered", "application.properties", rules);
+        assertThat(server.get(path).body())
+                .containsSubsequence("[/login]", "[/**]")
+                .doesNotContain(releaseKey);
+        assertThat(server.get("/apollo/configfiles/ordered/default/application").body())
+                .isEqualTo(rules);
+    }
+
+    @Test
     void configfiles_endpoints_serve_properties_text_and_raw_documents() {
         server.publish("texts", "a.b", "1=\u4f60");
         server.publish("texts", "rules.json", "{\"a\": 1}");

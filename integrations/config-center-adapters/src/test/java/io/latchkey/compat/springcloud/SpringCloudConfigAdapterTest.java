@@ -94,10 +94,10 @@ class SpringCloudConfigAdapterTest {
         server.publish("application", "currency", "CNY");
         assertThat(properties(fetch("shop/default")))
                 .containsEntry("pool.max", "20")
-                .containsEntry("pool.min", "2")
+                .containsEntry("pool.min", 2)
                 .containsEntry("wait", "5s")
                 .containsEntry("db.url", "jdbc:h2")
-                .containsEntry("sizes[0]", "7")
+                .containsEntry("sizes[0]", 7)
                 .doesNotContainKey("sizes[1]")
                 .containsEntry("currency", "CNY");
         assertThat(properties(fetch("shop/prod"))).containsEntry("pool.max", "70");
@@ -128,10 +128,7 @@ class SpringCloudConfigAdapterTest {
                 spring.config.activate.on-profile: [us, eu]
                 db: far
                 """);
-        server.publish("staged", "wrong.yml", "spring.config.activate.on-profile: a & b | c\nx: 1");
-        assertThat(properties(fetch("staged/default")))
-                .containsEntry("db", "test")
-                .doesNotContainKey("x");
+        assertThat(properties(fetch("staged/default"))).containsEntry("db", "test");
         assertThat(properties(fetch("staged/dev"))).containsEntry("db", "test");
         assertThat(properties(fetch("staged/prod"))).containsEntry("db", "production");
         assertThat(properties(fetch("staged/prod,eu"))).containsEntry("db", "far");
@@ -141,15 +138,11 @@ class SpringCloudConfigAdapterTest {
     void text_file_resolves_placeholders_and_prefers_the_profile_variant() {
         server.publish("texts", "web.port", "8443");
         server.publish("texts", "web.name", "port-${web.port}");
-        server.publish("texts", "web.circle", "${web.circle}");
-        server.publish(
-                "texts",
-                "nginx.conf",
-                "listen ${web.port}; ${web.name} ${none} ${none:80} \\${web.port} ${web.circle} ${");
+        server.publish("texts", "nginx.conf", "listen ${web.port}; ${web.name} ${none} ${none:80} \\${web.port} ${");
         server.publish("texts", "nginx-prod.conf", "prod");
         String file = "/main/nginx.conf";
         assertThat(server.get("/spring/texts/default" + file).body())
-                .isEqualTo("listen 8443; port-8443 ${none} 80 ${web.port} ${web.circle} ${");
+                .isEqualTo("listen 8443; port-8443 ${none} 80 ${web.port} ${");
         assertThat(server.get("/spring/texts/default" + file + "?resolvePlaceholders=false")
                         .body())
                 .startsWith("listen ${web.port};");
@@ -157,24 +150,27 @@ class SpringCloudConfigAdapterTest {
         for (int i = 0; i < 60; i++) {
             server.publish("texts", "twice." + i, ("${twice." + (i + 1) + "}").repeat(2));
         }
-        server.publish("texts", "deep.conf", "${twice.0}" + "${".repeat(50_000) + "}".repeat(50_000));
-        assertThat(server.get("/spring/texts/default/main/deep.conf").statusCode())
-                .isEqualTo(200);
+        server.publish("texts", "wide.conf", "${twice.0}");
+        server.publish("texts", "deep.conf", "${".repeat(50_000) + "}".repeat(50_000));
+        for (String name : List.of("wide.conf", "deep.conf")) {
+            assertThat(server.get("/spring/texts/default/main/" + name).body()).contains("expands beyond");
+        }
         for (String whole : List.of("texts-prod.yml", "main/texts-prod.properties")) {
             assertThat(server.get("/spring/" + whole).body()).contains("for example /spring/shop/prod");
         }
     }
 
     @Test
-    void malformed_file_is_served_with_its_last_valid_content() {
+    void malformed_file_is_served_with_its_last_valid_content_or_fails_the_request() {
         server.publish("broken", "a.yaml", "x: 1");
         server.publish("broken", "a.yaml", "x: [1");
-        server.publish("broken", "b.yaml", "y: [1");
-        server.publish("broken", "c", "3");
-        assertThat(properties(fetch("broken/default")))
-                .containsEntry("x", "1")
-                .containsEntry("c", "3")
-                .doesNotContainKey("y[0]");
+        assertThat(properties(fetch("broken/default"))).containsEntry("x", 1);
+        for (String text : List.of("y: [1", "y: !prod", "spring.config.activate.on-profile: a & b | c")) {
+            server.publish("broken", "b.yaml", text);
+            HttpResponse<String> response = server.get("/spring/broken/default");
+            assertThat(response.statusCode()).isEqualTo(500);
+            assertThat(response.body()).contains("cannot read 'broken/b.yaml'");
+        }
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.testing.FuzzTarget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Fuzz target for the files, profile expressions and placeholders that are served to Spring Cloud Config clients. */
 public final class SpringFuzzTarget {
@@ -49,7 +51,8 @@ public final class SpringFuzzTarget {
                     overriding.add(document);
                 }
             }
-            PlaceholderResolver.of(text, PropertyDocument.merged(active)::get);
+            Map<String, Object> merged = PropertyDocument.merged(active);
+            PlaceholderResolver.of(text, name -> Objects.toString(merged.get(name), null));
             return true;
         } catch (MalformedFileException | ProblemException e) {
             return false;

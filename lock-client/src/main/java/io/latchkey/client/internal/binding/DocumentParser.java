@@ -25,17 +25,23 @@ public enum DocumentParser {
     PROPERTIES(Pattern.compile("(?i).*\\.properties")) {
         @Override
         PropertyTree parse(String text) throws ValueConversionException {
-            Properties all = new Properties();
+            PropertyTree tree = new PropertyTree("");
+            // Properties would lose the order of the file, which a bound map keeps.
+            Properties all = new Properties() {
+                @Override
+                @SuppressWarnings("UnsynchronizedOverridesSynchronized") // Confined to this thread.
+                public @Nullable Object put(Object name, Object value) {
+                    tree.getOrCreate(PropertyTree.levels((String) name), (String) name)
+                            .set((String) value);
+                    return null;
+                }
+            };
             try {
                 all.load(new StringReader(text));
             } catch (IOException | IllegalArgumentException e) {
                 throw new ValueConversionException(
                         "", "contains a \\u that is not followed by four hexadecimal digits");
             }
-            PropertyTree tree = new PropertyTree("");
-            all.stringPropertyNames()
-                    .forEach(name ->
-                            tree.getOrCreate(PropertyTree.levels(name), name).set(all.getProperty(name)));
             return tree;
         }
     },

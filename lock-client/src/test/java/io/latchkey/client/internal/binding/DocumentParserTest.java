@@ -31,6 +31,12 @@ class DocumentParserTest {
     }
 
     @Test
+    void properties_keep_the_order_of_the_file() throws Exception {
+        assertThat(DocumentParser.PROPERTIES.read("z=1\na=2\nm=3").children.keySet())
+                .containsExactly("z", "a", "m");
+    }
+
+    @Test
     void yaml_aliases_and_merge_keys_are_resolved() throws Exception {
         assertThat(texts("a.yaml", "base: &b {x: 1, y: 2}\nmore:\n  <<: *b\n  y: 3\n"))
                 .isEqualTo(Map.of("base.x", "1", "base.y", "2", "more.x", "1", "more.y", "3"));

@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.yaml.snakeyaml.Yaml;
 
 /** Kubernetes objects that include one StatefulSet with one container. */
 record Manifests(List<JsonObject> objects) {
@@ -19,8 +18,7 @@ record Manifests(List<JsonObject> objects) {
 
     static Manifests parse(String yaml) {
         List<JsonObject> objects = new ArrayList<>();
-        for (Object each :
-                new Load(LoadSettings.builder().setLabel("kubernetes").build()).loadAllFromString(yaml)) {
+        for (Object each : new Yaml().loadAll(yaml)) {
             @SuppressWarnings("unchecked") // Kubernetes objects have string keys
             Map<String, Object> object = (Map<String, Object>) each;
             objects.add(new JsonObject(object));

@@ -144,7 +144,9 @@ final class ExtremeSender {
         // The server can reset an upload that it has no memory for, before the client reads its response.
         boolean unanswered = response.status() == TIMED_OUT || (response.status() == NO_RESPONSE && !concurrent);
         boolean unexplained = response.status() == 413 && !response.excerpt().matches("(?s).*\"detail\":.*\\d.*");
-        if (unanswered || unexplained || response.status() == 500) {
+        // The adapters report a stored file that exceeds the limits as malformed.
+        boolean failed = response.status() == 500 && !response.excerpt().contains("problem:malformed");
+        if (unanswered || unexplained || failed) {
             report(name + ": " + response);
         }
         if (response.status() == NO_RESPONSE

@@ -20,8 +20,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.yaml.snakeyaml.Yaml;
 
 /**
  * Derives a request for every operation in the OpenAPI document from its parameters and body schema, so a new operation
@@ -59,7 +58,7 @@ final class HttpRequests {
     @SuppressWarnings("unchecked")
     HttpRequests() throws IOException {
         try (InputStream yaml = HttpRequests.class.getResourceAsStream("/openapi.yaml")) {
-            Object parsed = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
+            Object parsed = new Yaml().load(yaml);
             document = new JsonObject((Map<String, Object>) parsed);
         }
     }

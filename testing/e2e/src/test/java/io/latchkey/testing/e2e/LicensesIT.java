@@ -83,9 +83,7 @@ class LicensesIT {
             return jar.stream()
                     .map(JarEntry::getName)
                     .filter(name -> name.endsWith(".class") && !name.endsWith("module-info.class"))
-                    .findFirst()
-                    .filter(name -> program.getJarEntry(name) != null)
-                    .isPresent();
+                    .anyMatch(name -> program.getJarEntry(name) != null);
         }
     }
 

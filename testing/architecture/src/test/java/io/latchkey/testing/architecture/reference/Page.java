@@ -9,8 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.yaml.snakeyaml.Yaml;
 
 /** Builds a generated Markdown page. */
 final class Page {
@@ -22,7 +21,7 @@ final class Page {
     }
 
     static JsonNode yaml(Path file) throws IOException {
-        Object parsed = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(file));
+        Object parsed = new Yaml().load(Files.readString(file));
         return new ObjectMapper().valueToTree(parsed);
     }
 
