@@ -3,16 +3,16 @@ package io.latchkey.zab.storage;
 import io.latchkey.zab.platform.DirectorySync;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,17 +32,8 @@ record IdentityFile(long journal, int segment, String logDir, ServerIdentity ide
     private static final Logger LOG = LoggerFactory.getLogger(IdentityFile.class);
     private static final int VERSION = 1;
     private static final int BYTES_MAX = 64 << 10;
-    private static final Pattern ENVELOPE = Pattern.compile("(?s)(version=(\\d{1,9})\n(.*))crc32c=(\\p{XDigit}+)\n");
-    private static final Pattern FIELDS = Pattern.compile("""
-            server=(\\d{1,3})
-            cluster=(\\p{XDigit}{1,16})
-            members=([\\d:,]*)
-            reconfigured=(true|false)
-            journal=(\\p{XDigit}{1,16})
-            segment=(\\d{1,9})
-            logDir=((?s).*)
-            """);
-    private static final Pattern MEMBER = Pattern.compile("(\\d{1,3}):(\\d{1,4})");
+    private static final String LOG_DIR = "\nlogDir=";
+    private static final String CHECKSUM = "crc32c=";
 
     /** Returns null if the file is missing or corrupt. */
     static @Nullable IdentityFile read(Path directory) throws IOException {
@@ -50,38 +41,43 @@ record IdentityFile(long journal, int segment, String logDir, ServerIdentity ide
         if (!Files.exists(path)) {
             return null;
         }
-        Matcher envelope;
+        String text;
         try (InputStream in = Files.newInputStream(path)) {
-            envelope = ENVELOPE.matcher(new String(in.readNBytes(BYTES_MAX), StandardCharsets.UTF_8));
+            text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.UTF_8);
         }
-        if (envelope.matches() && envelope.group(4).equals(checksum(envelope.group(1)))) {
-            int version = Integer.parseInt(envelope.group(2));
-            if (version > VERSION) {
-                throw new UnsupportedFormatException(path.toString(), version, VERSION);
-            }
-            Matcher fields = FIELDS.matcher(envelope.group(3));
-            if (fields.matches()) {
-                return of(fields);
-            }
+        String body = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
+        if (body.isEmpty() || !text.equals(withChecksum(body))) {
+            LOG.warn("{} is corrupt; check the disk", path);
+            return null;
         }
-        LOG.warn("{} is corrupt; check the disk", path);
-        return null;
+        // The path comes last and is not escaped, so Properties would drop its backslashes.
+        String[] parts = body.split(LOG_DIR, 2);
+        Properties fields = new Properties();
+        fields.load(new StringReader(parts[0]));
+        int version = Integer.parseInt(fields.getProperty("version"));
+        if (version > VERSION) {
+            throw new UnsupportedFormatException(path.toString(), version, VERSION);
+        }
+        return of(fields, parts[1].substring(0, parts[1].length() - 1));
     }
 
-    private static IdentityFile of(Matcher fields) {
+    private static IdentityFile of(Properties fields, String logDir) {
         Map<Integer, Integer> weights = new TreeMap<>();
-        MEMBER.matcher(fields.group(3))
-                .results()
-                .forEach(member -> weights.put(Integer.valueOf(member.group(1)), Integer.valueOf(member.group(2))));
+        for (String member : fields.getProperty("members", "").split(",", -1)) {
+            String[] idAndWeight = member.split(":", 2);
+            if (!member.isEmpty()) {
+                weights.put(Integer.valueOf(idAndWeight[0]), Integer.valueOf(idAndWeight[1]));
+            }
+        }
         ServerIdentity identity = new ServerIdentity(
-                Integer.parseInt(fields.group(1)),
-                Long.parseUnsignedLong(fields.group(2), 16),
+                Integer.parseInt(fields.getProperty("server")),
+                Long.parseUnsignedLong(fields.getProperty("cluster"), 16),
                 weights,
-                Boolean.parseBoolean(fields.group(4)));
+                Boolean.parseBoolean(fields.getProperty("reconfigured")));
         return new IdentityFile(
-                Long.parseUnsignedLong(fields.group(5), 16),
-                Integer.parseInt(fields.group(6)),
-                fields.group(7),
+                Long.parseUnsignedLong(fields.getProperty("journal"), 16),
+                Integer.parseInt(fields.getProperty("segment")),
+                logDir,
                 identity);
     }
 
@@ -96,10 +92,10 @@ record IdentityFile(long journal, int segment, String logDir, ServerIdentity ide
                 + "\nreconfigured=" + identity.reconfigured()
                 + "\njournal=" + Long.toHexString(journal)
                 + "\nsegment=" + segment
-                + "\nlogDir=" + logDir + "\n";
+                + LOG_DIR + logDir + "\n";
         Path writing = directory.resolve(NAME + ".new");
         try {
-            Files.writeString(writing, text + "crc32c=" + checksum(text) + "\n");
+            Files.writeString(writing, withChecksum(text));
             try (FileChannel file = FileChannel.open(writing, StandardOpenOption.WRITE)) {
                 file.force(true);
             }
@@ -112,9 +108,9 @@ record IdentityFile(long journal, int segment, String logDir, ServerIdentity ide
         }
     }
 
-    private static String checksum(String text) {
+    private static String withChecksum(String text) {
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return Long.toHexString(crc.getValue());
+        return text + CHECKSUM + Long.toHexString(crc.getValue()) + "\n";
     }
 }

@@ -81,6 +81,15 @@ class DiskIdentityTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "D:\\users\\new", "/日志 ", "/a\nserver=9\nlogDir=\ncrc32c=0"})
+    void journal_path_is_stored_literally(String logDir) throws IOException {
+        IdentityFile file = new IdentityFile(-1, 7, logDir, MEMBER);
+        file.write(root);
+        assertThat(Files.readString(root.resolve(IdentityFile.NAME))).contains("\nlogDir=" + logDir + "\ncrc32c=");
+        assertThat(IdentityFile.read(root)).isEqualTo(file);
+    }
+
     @Test
     void corruption_of_both_identity_files_is_reported() throws IOException {
         Disk.flipBit(dir.resolve("journal/identity"), 11);
