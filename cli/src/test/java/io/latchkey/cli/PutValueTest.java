@@ -103,18 +103,14 @@ class PutValueTest {
     }
 
     @Test
-    void non_utf_8_text_is_published_with_a_warning_and_binary_data_without() throws IOException {
+    void non_utf_8_text_is_published_with_a_warning() throws IOException {
         Path file = dir.resolve("app.yml");
-        for (String encoding : List.of("GBK", "UTF-16")) {
+        for (String encoding : List.of("GBK", "UTF-16", "UTF-16LE")) {
             Files.write(file, "# 数据库\r\n\tport: 1\n".getBytes(Charset.forName(encoding)));
             CliRun run = put("", "--file", file.toString());
             assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
-            assertThat(run.err())
-                    .contains("not valid UTF-8")
-                    .endsWith("iconv -f " + encoding + " -t UTF-8 " + file + " | latchkey put jvm/flags\n");
+            assertThat(run.err()).contains(file + " is not UTF-8 text", "save it as UTF-8");
         }
-        Files.write(file, new byte[] {0x30, (byte) 0x82, 0, 1, (byte) 0xff});
-        assertThat(put("", "--file", file.toString()).err()).isEmpty();
         assertThat(put("", "数据库").err()).isEmpty();
         assertThat(published).hasSize(4);
     }

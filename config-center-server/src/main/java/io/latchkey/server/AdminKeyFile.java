@@ -1,6 +1,7 @@
 package io.latchkey.server;
 
 import io.latchkey.server.common.ActiveAlerts;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.setup.SettingsValidator;
 import io.vertx.core.Vertx;
@@ -102,9 +103,8 @@ final class AdminKeyFile {
     }
 
     private static String readConfigured(Path file) throws IOException {
-        String text = Files.readString(file).strip();
-        String key = SettingsValidator.stripBom(text);
-        if (text.length() < SettingsValidator.SECRET_CHARS_MIN) {
+        String key = TextFile.read(file).strip();
+        if (key.length() < SettingsValidator.SECRET_CHARS_MIN) {
             throw new IOException("the secret in " + file + " must have at least " + SettingsValidator.SECRET_CHARS_MIN
                     + " characters");
         } else if (!AdminKey.isValid(key)) {

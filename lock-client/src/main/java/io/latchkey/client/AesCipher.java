@@ -1,5 +1,6 @@
 package io.latchkey.client;
 
+import io.latchkey.protocol.StrictText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -69,10 +70,11 @@ public final class AesCipher implements ConfigCipher {
      */
     public static AesCipher of(Path file) {
         try {
-            byte[] bytes = Files.readAllBytes(file);
-            boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
-            String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-            return of(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            String text = StrictText.unicode(Files.readAllBytes(file));
+            if (text == null) {
+                throw new IOException("it is not text; save the key in Base64, as UTF-8");
+            }
+            return of(text);
         } catch (NoSuchFileException | AccessDeniedException e) { // Their message is only the path.
             String problem = e instanceof NoSuchFileException ? "no such file" : "permission denied";
             throw new IllegalArgumentException("cannot read a key from " + file + ": " + problem, e);

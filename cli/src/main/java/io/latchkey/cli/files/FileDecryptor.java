@@ -5,7 +5,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
 import io.latchkey.protocol.StrictText;
-import java.nio.ByteBuffer;
+import io.latchkey.server.common.TextFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 record FileDecryptor(@Nullable ConfigCipher cipher) {
     private static final String KEY = "LATCHKEY_CIPHER_KEY";
     private static final String KEY_FILE = "LATCHKEY_CIPHER_KEY_FILE";
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /**
      * @param keyFile takes precedence over the environment
@@ -52,10 +51,7 @@ record FileDecryptor(@Nullable ConfigCipher cipher) {
         if (cipher == null) {
             return FileContent.plain(value);
         }
-        Charset charset = charsetOf(value);
-        String marked = new String(value, charset);
-        String mark = marked.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
-        String text = marked.substring(mark.length());
+        String text = TextFile.decodeReplacing(value);
         if (text.startsWith(AesCipher.PREFIX)) {
             String plaintext = cipher.decrypt(text.substring(AesCipher.PREFIX.length()));
             return new FileContent(
@@ -64,20 +60,11 @@ record FileDecryptor(@Nullable ConfigCipher cipher) {
         String document = EncryptedDocuments.decrypt(key, text, cipher);
         if (document.equals(text)) {
             return FileContent.plain(value);
-        } else if (!charset.newEncoder().canEncode(document)) {
-            throw new IllegalArgumentException("the document must be encoded in UTF-8");
+        } else if (StrictText.unicode(value) == null) {
+            throw new IllegalArgumentException("a document with encrypted values must be text; save it as UTF-8");
         }
+        Charset charset = TextFile.charset(value);
+        String mark = text.getBytes(charset).length < value.length ? "\uFEFF" : "";
         return new FileContent((mark + document).getBytes(charset), true);
-    }
-
-    /** Returns a charset that decodes the value without loss. */
-    private static Charset charsetOf(byte[] value) {
-        int mark = value.length < 2 ? 0 : ByteBuffer.wrap(value).getChar();
-        Charset charset = switch (mark) {
-            case 0xfeff -> StandardCharsets.UTF_16BE;
-            case 0xfffe -> StandardCharsets.UTF_16LE;
-            default -> StandardCharsets.UTF_8;
-        };
-        return StrictText.decode(value, 0, charset) == null ? StandardCharsets.ISO_8859_1 : charset;
     }
 }

@@ -4,17 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.Json;
+import io.latchkey.server.common.NotTextException;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.config.format.MalformedValueException;
 import io.latchkey.server.config.format.Property;
 import io.latchkey.server.config.format.PropertyParser;
 import io.latchkey.server.config.format.ValueFormat;
 import io.latchkey.server.config.split.Comments;
 import io.latchkey.server.config.split.FileFormat;
-import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,21 +101,17 @@ public final class ApolloExport {
     }
 
     private static ApolloItems items(String path, String name, byte[] content) {
+        String text;
+        try {
+            text = TextFile.decode(content);
+        } catch (NotTextException e) {
+            throw unreadable(path, e.getMessage());
+        }
         ApolloItems items = ApolloItems.read(path, content);
         if (items != null) {
             return items;
         }
         // Before version 2, a file's content matches its extension.
-        String text;
-        try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString()
-                    .replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw unreadable(path, IoErrorMessages.describe(e) + "; save it as UTF-8");
-        }
         if (!ApolloItems.isDocument(name) && CORRUPT_ITEM_LIST.matcher(text).lookingAt()) {
             throw unreadable(path, "the item list is not valid JSON; export it again");
         }
@@ -127,7 +122,8 @@ public final class ApolloExport {
         List<Property> lines = new ArrayList<>();
         try {
             read.load(new StringReader(text));
-            PropertyParser.parse(ValueFormat.PROPERTIES, content).forEach(part -> lines.addAll(part.properties()));
+            PropertyParser.parse(ValueFormat.PROPERTIES, text.getBytes(StandardCharsets.UTF_8))
+                    .forEach(part -> lines.addAll(part.properties()));
         } catch (IOException | IllegalArgumentException | MalformedValueException e) {
             throw unreadable(path, String.valueOf(e.getMessage()));
         }

@@ -3,11 +3,11 @@ package io.latchkey.cli.migration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.Json;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.config.description.DescriptionText;
 import io.latchkey.server.config.format.Property;
 import io.latchkey.server.config.split.Comments;
 import io.latchkey.server.config.split.FileFormat;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,15 +37,12 @@ public record ApolloItems(Map<String, String> values, Map<String, String> commen
 
     /** Returns null if the file is not a list of items. */
     public static @Nullable ApolloItems read(String file, byte[] content) {
-        int first = 0;
-        while (first < content.length && content[first] <= ' ' && content[first] >= 0) {
-            first++;
-        }
-        if (first == content.length || content[first] != '[') {
+        String text = TextFile.decodeReplacing(content);
+        if (!text.stripLeading().startsWith("[")) {
             return null;
         }
         try {
-            JsonNode list = Json.mapper().readTree(new String(content, StandardCharsets.UTF_8));
+            JsonNode list = Json.mapper().readTree(text);
             return isItems(file, list) ? items(list) : null;
         } catch (JsonProcessingException e) {
             return null;

@@ -1,10 +1,10 @@
 package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,7 @@ public final class AdminKeyOption {
 
     private static String read(Path file) {
         try {
-            String key = Files.readString(file).strip();
+            String key = TextFile.read(file).strip();
             if (key.isEmpty() || !AdminKey.isValid(key)) {
                 throw new CliException(file + " does not contain a valid admin key: " + AdminKey.EXPECTED);
             }

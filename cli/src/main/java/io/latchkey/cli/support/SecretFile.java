@@ -1,10 +1,10 @@
 package io.latchkey.cli.support;
 
 import io.latchkey.protocol.AccessToken;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -15,22 +15,14 @@ public final class SecretFile {
 
     private SecretFile() {}
 
-    /** Reads a token, trimming whitespace. Accepts UTF-16, in which Windows PowerShell redirects output. */
+    /** Reads a token, trimming whitespace. */
     static String token(Path file) {
         if (AccessToken.parse(file.toString().strip()) != null) {
             throw new CliException(
                     ExitCode.USAGE, "the token file must be a path, but is an access token; use $LATCHKEY_TOKEN");
         }
         String what = "the token";
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(4 * CHARS_MAX);
-        } catch (IOException e) {
-            throw unreadable(file, what, e);
-        }
-        boolean utf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
-        String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        String token = oneLine(file, what, text.replaceFirst("^\uFEFF", "").strip());
+        String token = oneLine(file, what, text(file, what).strip());
         if (!token.matches("[!-~]+")) {
             throw new CliException(file + " must contain only " + what + ", on one line");
         }
@@ -38,23 +30,20 @@ public final class SecretFile {
     }
 
     /**
-     * Reads a secret, stripping a byte-order mark and a trailing line feed.
+     * Reads a secret, stripping a trailing line feed.
      *
      * @param what a description such as "the token"
      */
     public static String read(Path file, String what) {
-        try {
-            return oneLine(
-                    file,
-                    what,
-                    Files.readString(file).replaceFirst("^\uFEFF", "").replaceFirst("\\R\\z", ""));
-        } catch (IOException e) {
-            throw unreadable(file, what, e);
-        }
+        return oneLine(file, what, text(file, what).replaceFirst("\\R\\z", ""));
     }
 
-    private static CliException unreadable(Path file, String what, IOException cause) {
-        return new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.describe(cause));
+    private static String text(Path file, String what) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return TextFile.decode(in.readNBytes(8 * CHARS_MAX));
+        } catch (IOException e) {
+            throw new CliException("cannot read " + what + " from " + file + ": " + IoErrorMessages.describe(e));
+        }
     }
 
     private static String oneLine(Path file, String what, String secret) {

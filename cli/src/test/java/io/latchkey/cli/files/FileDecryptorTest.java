@@ -100,12 +100,17 @@ class FileDecryptorTest {
         assertThat(decrypt("a.json", json.formatted(secret.replace("/", "\\/"))))
                 .isEqualTo(json.formatted("s3cret"));
         String properties = "# a={cipher}x\\\r\nb = \\\r\n  %s\r\nc=ü\\\n {cipher}x\n";
-        for (var charset : List.of(UTF_8, UTF_16, ISO_8859_1)) {
+        for (var charset : List.of(UTF_8, UTF_16)) {
             byte[] published = properties.formatted(secret).getBytes(charset);
             FileContent content = decryptor.decrypt("a.properties", published);
             assertThat(content.bytes()).isEqualTo(properties.formatted("s3cret").getBytes(charset));
             assertThat(content.isSecret()).isTrue();
         }
+        byte[] latin1 = properties.formatted(secret).getBytes(ISO_8859_1);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> decryptor.decrypt("a.properties", latin1))
+                .withMessageContaining("UTF-8");
+        assertThat(decryptor.decrypt("a.bin", latin1).bytes()).isEqualTo(latin1);
         assertThat(decrypt("a.conf", "a " + secret)).isEqualTo("a " + secret);
     }
 

@@ -137,6 +137,9 @@ class SpringImportTest {
         write("old.yml", legacy.formatted("profiles"));
         Files.writeString(repository.resolve("old.properties"), "city=Zürich\n", ISO_8859_1);
         Files.writeString(repository.resolve("old.yaml"), "city: 北京\n", UTF_16);
+        assertThat(run().err()).contains("old.properties, line 1", "save it as UTF-8");
+        assertAbsent("old/old.yml");
+        write("old.properties", "\uFEFFcity=Zürich\n");
         runOk();
         assertThat(server.runOk("get", "old/old.yml")).isEqualTo(legacy.formatted("config.activate.on-profile"));
         assertThat(server.runOk("get", "old/old.properties")).isEqualTo("city=Zürich\n");

@@ -174,6 +174,19 @@ class NacosApolloExportTest {
         }
         SortedMap<String, byte[]> gbkEncoded = new TreeMap<>(Map.of(file, "a=\u4f60".getBytes(Charset.forName("GBK"))));
         assertThatThrownBy(() -> apollo(gbkEncoded, null, "", "")).hasMessageContaining("UTF-8");
+        gbkEncoded.put(file, items("a", "\u4f60").getBytes(Charset.forName("GBK")));
+        assertThatThrownBy(() -> apollo(gbkEncoded, null, "", "")).hasMessageContaining("UTF-8");
+    }
+
+    @Test
+    void apollo_item_list_may_have_a_byte_order_mark() {
+        for (String charset : List.of("UTF-8", "UTF-16LE")) {
+            byte[] saved = ("\uFEFF" + items("a", "\u4f60")).getBytes(Charset.forName(charset));
+            assertThat(ApolloExport.read(new TreeMap<>(Map.of("application.properties", saved)), _ -> {}))
+                    .singleElement()
+                    .satisfies(
+                            namespace -> assertThat(namespace.items().values()).isEqualTo(Map.of("a", "\u4f60")));
+        }
     }
 
     @Test

@@ -12,15 +12,27 @@ public final class StrictText {
 
     /** Returns null if the bytes are not valid UTF-8. */
     public static @Nullable String utf8(byte[] bytes) {
-        return decode(bytes, 0, StandardCharsets.UTF_8);
+        return decode(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Decodes the bytes from an offset to the end, or returns null if they are malformed. */
-    public static @Nullable String decode(byte[] bytes, int from, Charset charset) {
+    /**
+     * Decodes a value or a file as all client libraries do: as UTF-8, or as UTF-16 if it starts with that byte order
+     * mark. The JDK has no such decoder, and the Java client has no dependency that could provide one.
+     *
+     * @return the text without the mark, or null if the bytes are malformed
+     */
+    public static @Nullable String unicode(byte[] bytes) {
+        int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        if (start == 0xfeff || start == 0xfffe) {
+            return decode(bytes, StandardCharsets.UTF_16);
+        }
+        String text = utf8(bytes);
+        return text != null && text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    private static @Nullable String decode(byte[] bytes, Charset charset) {
         try {
-            return charset.newDecoder()
-                    .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
-                    .toString();
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
             return null;
         }

@@ -1,5 +1,6 @@
 /**
- * Event loop infrastructure shared by the client views, the peer links and HTTP. This package depends on none of them.
+ * Event loop and parsing infrastructure shared by the client views, the peer links, HTTP and the settings. This package
+ * depends on none of them.
  */
 @NullMarked
 package io.latchkey.server.common;

@@ -1,5 +1,6 @@
 package io.latchkey.server.membership;
 
+import io.latchkey.zab.core.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,9 @@ public final class ZooCfgServerParser {
      */
     public void read(String key, String value) {
         if (key.startsWith(SERVER)) {
-            servers.put(
-                    number(key.substring(SERVER.length()), "an ID from 1 to 254 after \"server.\""),
-                    MemberSpec.ofZooKeeper(value));
+            servers.put(id(key.substring(SERVER.length())), MemberSpec.ofZooKeeper(value));
         } else if (key.startsWith(WEIGHT)) {
-            weights.put(
-                    number(key.substring(WEIGHT.length()), "an ID from 1 to 254 after \"weight.\""),
-                    number(value, "an integer weight"));
+            weights.put(id(key.substring(WEIGHT.length())), number(value, "an integer weight"));
         } else {
             SortedSet<Integer> group = new TreeSet<>();
             for (String id : value.split("\\s*:\\s*", -1)) {
@@ -47,6 +44,17 @@ public final class ZooCfgServerParser {
             }
             groups.add(group);
         }
+    }
+
+    /** ZooKeeper accepts any long. Here, an ID is one byte of each session ID, and 0 means no server. */
+    private static int id(String text) {
+        int id = text.strip().matches("\\d{1,9}") ? Integer.parseInt(text.strip()) : 0;
+        if (id < 1 || id > Member.ID_MAX) {
+            throw new IllegalArgumentException("the server ID must be from 1 to " + Member.ID_MAX + ", but is " + text
+                    + "; renumber this server in every server's configuration and in its myid file, which affects"
+                    + " neither data nor clients");
+        }
+        return id;
     }
 
     private static int number(String text, String expected) {

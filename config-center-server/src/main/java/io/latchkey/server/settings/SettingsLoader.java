@@ -1,5 +1,6 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.SourcedValue.Source;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,9 @@ public final class SettingsLoader {
 
     /** ZooKeeper also accepts {@code key: value} and {@code key value}. None of these keys is a Latchkey setting. */
     private static final String ZOOKEEPER_LINE =
-            "(tickTime|initLimit|syncLimit|dataDir|dataLogDir|clientPort|clientPortAddress|server\\.\\d+)[\\s:].*";
+            "(tickTime|initLimit|syncLimit|dataDir|dataLogDir|clientPort|clientPortAddress|server\\.\\d+)[\\s:=].*";
+
+    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*[#!][^\\r\\n]*");
 
     private static final Comparator<Setting<?>> BY_NAME = Comparator.comparing(Setting::name);
 
@@ -95,13 +99,19 @@ public final class SettingsLoader {
                 + (inFile == null ? "" : inFile.flag() + " FILE or ") + setting.variable() + " instead");
     }
 
-    private static String read(Path file) throws ConfigException {
+    /** Comments may have any encoding, as in ZooKeeper, so malformed bytes are rejected only in other lines. */
+    static String read(Path file) throws ConfigException {
         try {
             if (Files.size(file) > FILE_BYTES_MAX) {
                 throw new ConfigException(
                         file + " exceeds the configuration file limit of " + FILE_BYTES_MAX + " bytes");
             }
-            return SettingsFileDecoder.read(file);
+            String text = TextFile.decodeReplacing(Files.readAllBytes(file));
+            TextFile.requireText(COMMENT.matcher(text).replaceAll(""));
+            if (text.isBlank()) {
+                throw new ConfigException(file + " is empty");
+            }
+            return text;
         } catch (NoSuchFileException e) {
             throw new ConfigException("file not found: " + file.toAbsolutePath());
         } catch (IOException e) {
@@ -109,18 +119,18 @@ public final class SettingsLoader {
         }
     }
 
-    /** Recognizes a ZooKeeper file by its name, or by {@code key=value} on its first non-comment line. */
+    /** Recognizes a ZooKeeper file by one of its usual keys, or by {@code key=value} on its first non-comment line. */
     private static boolean isZooKeeper(Path file, String text) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         if (name.endsWith(".yaml") || name.endsWith(".yml")) {
             return false;
         }
-        return text.lines()
+        List<String> lines = text.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .findFirst()
-                .map(line -> line.matches("[A-Za-z0-9._]+\\s*=.*") || line.matches(ZOOKEEPER_LINE))
-                .orElse(false);
+                .toList();
+        return lines.stream().anyMatch(line -> line.matches(ZOOKEEPER_LINE))
+                || (!lines.isEmpty() && lines.getFirst().matches("[A-Za-z0-9._]+\\s*=.*"));
     }
 
     private Map<Setting<?>, SourcedValue> zooKeeper(Path file, String text, Map<Setting<?>, SourcedValue> overrides) {
@@ -128,8 +138,11 @@ public final class SettingsLoader {
         Path folder = file.toAbsolutePath().resolveSibling("");
         ZooCfg cfg =
                 ZooCfg.parse(name, text, ZooKeeperFlags.discover(folder, environment), overrides.keySet(), problems);
-        if (!overrides.containsKey(Settings.ID)) {
-            SourcedValue id = myId(cfg, overrides, name);
+        SourcedValue dataDir = overrides.getOrDefault(Settings.DATA_DIR, cfg.found.get(Settings.DATA_DIR));
+        if (dataDir == null) {
+            problems.add(name + ": dataDir is missing");
+        } else if (!overrides.containsKey(Settings.ID)) {
+            SourcedValue id = myId(cfg, dataDir, name);
             if (id != null) {
                 cfg.found.put(Settings.ID, id);
             }
@@ -147,18 +160,14 @@ public final class SettingsLoader {
     }
 
     /** As in ZooKeeper, a clustered server reads its ID from the {@code myid} file in the data directory. */
-    private @Nullable SourcedValue myId(ZooCfg cfg, Map<Setting<?>, SourcedValue> overrides, String name) {
-        SourcedValue dataDir = overrides.getOrDefault(Settings.DATA_DIR, cfg.found.get(Settings.DATA_DIR));
-        if (dataDir == null) {
-            problems.add(name + ": dataDir is missing");
-            return null;
-        }
+    private @Nullable SourcedValue myId(ZooCfg cfg, SourcedValue dataDir, String name) {
         Path file = Path.of(dataDir.text().strip()).resolve("myid");
         if (Files.exists(file)) {
             try {
-                return new SourcedValue(SettingsFileDecoder.read(file).strip(), Source.FILE, file.toString());
-            } catch (IOException | ConfigException e) {
-                problems.add("cannot read " + file + ": " + e);
+                String firstLine = read(file).strip().lines().findFirst().orElseThrow();
+                return new SourcedValue(firstLine, Source.FILE, file.toString());
+            } catch (ConfigException e) {
+                problems.add(String.valueOf(e.getMessage()));
                 return null;
             }
         }

@@ -237,16 +237,15 @@ final class ZooCfg {
     private void readDynamic(Path dynamic) {
         try {
             ZooCfg other = new ZooCfg(dynamic.toString(), problems);
-            Properties properties = other.properties(SettingsFileDecoder.read(dynamic));
+            Properties properties = other.properties(SettingsLoader.read(dynamic));
             for (String key : new TreeSet<>(properties.stringPropertyNames())) {
                 other.readOther(key, properties.getProperty(key).strip());
             }
             lines.add(other.lines);
             securePorts.putAll(other.securePorts);
             ignoredKeys.addAll(other.ignoredKeys);
-        } catch (IOException | ConfigException e) {
-            problems.add(location("dynamicConfigFile") + ": cannot read " + dynamic.toAbsolutePath() + ": "
-                    + (e instanceof IOException io ? IoErrorMessages.describe(io) : e.getMessage()));
+        } catch (ConfigException e) {
+            problems.add(location("dynamicConfigFile") + ": " + e.getMessage());
         }
     }
 
@@ -294,7 +293,7 @@ final class ZooCfg {
     void addPortsOf(int id) {
         String line = "server." + id;
         MemberSpec self = servers.get(id);
-        if (self != null && !self.address().clients().isEmpty() && !found.containsKey(Settings.CLIENT_PORT)) {
+        if (self != null && !self.address().clients().isEmpty() && !hasClientPort()) {
             put(Settings.CLIENT_PORT, self.address().clientPort(), line);
             if (!self.address().clientHost().isEmpty()) {
                 put(Settings.CLIENT_ADDRESS, self.address().clientHost(), line);
@@ -313,9 +312,15 @@ final class ZooCfg {
 
     /** As in ZooKeeper, configuring only a TLS port disables the plaintext port. */
     void disablePlaintextIfTlsOnly() {
-        if (found.containsKey(Settings.CLIENT_TLS_PORT) && !found.containsKey(Settings.CLIENT_PORT)) {
+        if (found.containsKey(Settings.CLIENT_TLS_PORT) && !hasClientPort()) {
             put(Settings.CLIENT_PORT, SettingType.NONE, "clientPort (not set)");
         }
+    }
+
+    /** ZooKeeper treats port 0 as unset. */
+    private boolean hasClientPort() {
+        SourcedValue port = found.get(Settings.CLIENT_PORT);
+        return port != null && !port.text().equals("0");
     }
 
     void put(@Nullable Setting<?> setting, String value, String key) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.server.common.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,9 +89,9 @@ final class ZooKeeperFlags {
     private static String text(Path script) {
         try {
             return Files.isRegularFile(script) && Files.size(script) <= BYTES_MAX
-                    ? SettingsFileDecoder.read(script)
+                    ? TextFile.decodeReplacing(Files.readAllBytes(script))
                     : "";
-        } catch (IOException | ConfigException e) {
+        } catch (IOException e) {
             return "";
         }
     }

@@ -28,7 +28,7 @@ record BootstrapConfigReader(SettingsValidator settings) {
             return null;
         }
         // Keeps spaces, as the CLI does, so that the same file works with --password-file.
-        String password = SettingsValidator.stripBom(text).replaceFirst("\\R\\z", "");
+        String password = text.replaceFirst("\\R\\z", "");
         String problem = problemWith(password);
         if (problem != null) {
             settings.addProblem(

@@ -215,11 +215,10 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
     }
 
     private @Nullable AdminKey adminKey() {
-        String read = settings.secret(Settings.HTTP_ADMIN_KEY, Settings.HTTP_ADMIN_KEY_FILE);
-        if (read == null) {
+        String key = settings.secret(Settings.HTTP_ADMIN_KEY, Settings.HTTP_ADMIN_KEY_FILE);
+        if (key == null) {
             return null;
         }
-        String key = SettingsValidator.stripBom(read);
         if (!AdminKey.isValid(key)) {
             settings.addProblem(
                     settings.find(Settings.HTTP_ADMIN_KEY) == null

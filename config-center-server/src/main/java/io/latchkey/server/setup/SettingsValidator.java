@@ -1,6 +1,7 @@
 package io.latchkey.server.setup;
 
 import io.latchkey.certificates.KeyStoreSource;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.settings.IoErrorMessages;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Setting;
@@ -39,8 +40,7 @@ public record SettingsValidator(ResolvedSettings settings, List<String> problems
 
     /**
      * Returns a secret given inline or in a file, which can be hidden from other users of the host, or null if it is
-     * unset or unreadable. A byte-order mark is preserved, because a cluster secret must not change during a rolling
-     * upgrade.
+     * unset or unreadable.
      */
     public @Nullable String secret(Setting<String> itself, Setting<Path> inFile) {
         String secret = find(itself);
@@ -59,11 +59,6 @@ public record SettingsValidator(ResolvedSettings settings, List<String> problems
         return text;
     }
 
-    /** Strips the byte-order mark that some editors prepend. */
-    public static String stripBom(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
     /** Returns an externally chosen password. The inline value takes precedence over the file. */
     @Nullable
     String password(Setting<String> itself, Setting<Path> inFile) {
@@ -72,8 +67,7 @@ public record SettingsValidator(ResolvedSettings settings, List<String> problems
         if (given != null || file == null) {
             return given;
         }
-        String text = read(inFile, file);
-        return text == null ? null : stripBom(text).strip();
+        return read(inFile, file);
     }
 
     private @Nullable String read(Setting<Path> setting, Path file) {
@@ -85,7 +79,8 @@ public record SettingsValidator(ResolvedSettings settings, List<String> problems
     @Nullable
     String readUnstripped(Setting<Path> setting, Path file) {
         try {
-            return Files.readString(file);
+            // A byte-order mark is part of the cluster secret, which must not change during a rolling upgrade.
+            return setting.equals(Settings.PEERS_SECRET_FILE) ? Files.readString(file) : TextFile.read(file);
         } catch (IOException e) {
             addProblem(setting, "cannot read " + file + ": " + IoErrorMessages.describe(e));
             return null;

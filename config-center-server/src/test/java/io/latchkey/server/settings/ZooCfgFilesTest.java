@@ -1,6 +1,7 @@
 package io.latchkey.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
@@ -174,18 +175,20 @@ class ZooCfgFilesTest {
                 "clientPort=x # clientPort in zoo.cfg: \"x\" must be a whole number from 0 to 65535",
                 "tickTime=x # tickTime in zoo.cfg: \"x\" must be a whole number",
                 "server.1=a:2888 # server.1 in zoo.cfg: \"a:2888\": must be host:peerPort:electionPort",
-                "server.x=a:2888:3888 # server.x in zoo.cfg: \"a:2888:3888\": expected an ID from 1 to 254",
+                "server.x=a:2888:3888 # server.x in zoo.cfg: \"a:2888:3888\": the server ID must be from 1 to 254",
                 "server.1=a:2888:3888:observer # must be a comma-separated list of servers",
                 "server.1=a:2888:3888:judge # must be host:peerPort:electionPort[:participant|:observer]",
                 "server.1=a:0:3888 # port 0 must be between 1 and 65535",
                 "server.1=a:1:2|b:1:2 # multiple addresses per server are not supported",
-                "server.300=a:1:2 # unique IDs from 1 to 254",
+                "server.0=a:1:2 # from 1 to 254, but is 0; renumber",
+                "server.1001=a:1:2 # from 1 to 254, but is 1001; renumber",
+                "server.10000000001=a:1:2 # but is 10000000001; renumber",
                 "peerType=judge # must be participant or observer, but is \"judge\"",
                 "server.1=a:1:2\\ngroup.1=1\\ngroup.2=2 # multiple server groups are not supported",
                 "server.1=a:1:2\\ngroup.1=2:3 # group [2, 3] must contain all voters: [1]",
                 "server.1=a:1:2\\nweight.2=3 # weight.2 refers to an unknown server",
                 "server.1=a:1:2\\nweight.1=x # expected an integer weight, but found \"x\"",
-                "dynamicConfigFile=/none/such # dynamicConfigFile in zoo.cfg: cannot read /none/such",
+                "dynamicConfigFile=/none/such # dynamicConfigFile in zoo.cfg: file not found: /none/such",
                 "server.1=a:1:2\\nserver.2=b:1:2 # it must contain this server's ID, one of [1, 2]",
             })
     void invalid_zoo_cfg_is_rejected_with_a_specific_message(String line, String problem) throws Exception {
@@ -194,8 +197,22 @@ class ZooCfgFilesTest {
     }
 
     @Test
+    void client_port_0_is_unset_as_in_zookeeper() throws Exception {
+        String unset = "dataDir=" + dir + "\nclientPort=0\n";
+        Path tlsOnly = file("tls.cfg", unset + "secureClientPort=2281\n");
+        assertThat(SettingsLoader.load(tlsOnly, Map.of(), Map.of()).find(Settings.CLIENT_PORT))
+                .isNull();
+        Path inServerLine = file("line.cfg", unset + "server.1=a:1:2;2182\n");
+        assertThat(SettingsLoader.load(inServerLine, Map.of(), Map.of()).get(Settings.CLIENT_PORT))
+                .isEqualTo(2182);
+    }
+
+    @Test
     void zoo_cfg_without_data_dir_is_rejected() throws Exception {
         assertThat(problemsOfZoo("clientPort=2181")).hasLineCount(1).contains("dataDir", "missing");
+        Path wrongCase = file("zoo.cfg", "datadir=/data");
+        assertThatThrownBy(() -> SettingsLoader.load(wrongCase, Map.of("LATCHKEY_ID", "1"), Map.of()))
+                .hasMessage("zoo.cfg: dataDir is missing");
     }
 
     @Test
@@ -207,8 +224,8 @@ class ZooCfgFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"zoo.cfg", "zookeeper.properties", "anything"})
-    void zoo_cfg_is_detected_by_its_first_setting_not_its_file_name(String name) throws Exception {
-        for (String line : List.of("dataDir = /tmp/z", "dataDir: /tmp/z", "dataDir /tmp/z")) {
+    void zoo_cfg_is_detected_by_its_keys_not_its_file_name(String name) throws Exception {
+        for (String line : List.of("dataDir = /tmp/z", "dataDir: /tmp/z", "! comment\nsnapCount 9\ndataDir /tmp/z")) {
             Path file = file(name, "\n# comment: yes\n" + line + "\n");
             assertThat(SettingsLoader.load(file, Map.of(), Map.of()).get(Settings.DATA_DIR))
                     .as(line)

@@ -19,7 +19,7 @@ public final class AdapterProvider implements CompatAdapterProvider {
     public CompatConfig configure(SettingsValidator settings) {
         Set<CompatProtocol> served = settings.get(AdapterSettings.ENABLED);
         String secret = settings.secret(AdapterSettings.APOLLO_KEY, AdapterSettings.APOLLO_KEY_FILE);
-        ApolloKey key = secret == null ? null : new ApolloKey(SettingsValidator.stripBom(secret));
+        ApolloKey key = secret == null ? null : new ApolloKey(secret);
         return new CompatConfig(
                 dependencies -> CompatAdapters.factory(served, key, dependencies),
                 served.contains(CompatProtocol.NACOS)

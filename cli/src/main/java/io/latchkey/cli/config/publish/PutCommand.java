@@ -4,13 +4,14 @@ import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.PlannedChange;
 import io.latchkey.cli.config.value.PropertyPreview;
-import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.format.PropertyParser;
+import io.latchkey.server.config.format.SyntaxValidator;
+import io.latchkey.server.config.format.ValueFormat;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -145,12 +145,6 @@ public final class PutCommand extends ApiCommand {
                             + " --file " + KeyName.shellQuote(value)
                             + ". To publish the name, add --force");
         }
-        String encoding = ValueFormatter.text(bytes) != null ? null : guessEncoding(bytes);
-        if (encoding != null) {
-            printNote("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
-                    + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
-                    + " | latchkey put " + name);
-        }
         return new KeyChange(name.key(), bytes, expected);
     }
 
@@ -195,21 +189,13 @@ public final class PutCommand extends ApiCommand {
                     ExitCode.USAGE, "no value given and standard input is empty; nothing was changed. " + usageHint());
         }
         if (value == null) {
-            check.rejectUnintendedContent(Map.of(fromFile ? String.valueOf(file) : "standard input", read));
+            String source = fromFile ? String.valueOf(file) : "standard input";
+            check.rejectUnintendedContent(Map.of(source, read));
+            if (SyntaxValidator.fault(ValueFormat.TEXT, read) != null) {
+                printNote(
+                        source + " is not UTF-8 text. Unless it is binary data, save it as UTF-8 and publish it again");
+            }
         }
         return read;
-    }
-
-    /**
-     * Guesses the encoding of non-UTF-8 text. Returns null for images, keys and archives, recognized by their content.
-     */
-    private static @Nullable String guessEncoding(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
-        if (mark == 0xfeff || mark == 0xfffe) {
-            return "UTF-16";
-        }
-        boolean control = IntStream.range(0, bytes.length)
-                .anyMatch(i -> bytes[i] >= 0 && Character.isISOControl(bytes[i]) && !Character.isWhitespace(bytes[i]));
-        return control ? null : "GBK";
     }
 }

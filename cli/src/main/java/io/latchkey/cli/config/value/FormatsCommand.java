@@ -9,8 +9,9 @@ import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.common.NotTextException;
+import io.latchkey.server.common.TextFile;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +123,9 @@ public final class FormatsCommand extends KeyCommand {
     private static JsonNode read(Path file) {
         byte[] text = PlannedChange.read(null, file, InputStream.nullInputStream());
         try {
-            return Json.mapper().readTree(new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""));
+            return Json.mapper().readTree(TextFile.decode(text));
+        } catch (NotTextException e) {
+            throw new CliException("cannot read " + file + ": " + e.getMessage());
         } catch (JsonProcessingException e) {
             throw new CliException(
                     file + " is not valid JSON: line " + e.getLocation().getLineNr() + ", column "

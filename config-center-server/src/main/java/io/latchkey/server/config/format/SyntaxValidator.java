@@ -11,14 +11,13 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.server.common.ExpansionBudget;
+import io.latchkey.server.common.NotTextException;
+import io.latchkey.server.common.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Properties;
@@ -34,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * A fault never quotes a value.
  */
 public final class SyntaxValidator {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     /** The text, and the buffers of its decoder and parser. */
     private static final int TEXT_COPIES = 4;
 
@@ -67,9 +64,15 @@ public final class SyntaxValidator {
         } else if (format == ValueFormat.XML) {
             return XmlSyntax.fault(value); // XML may declare its own encoding.
         }
-        String text = text(value);
-        if (text == null) {
-            return notUtf8(value);
+        Charset charset = TextFile.charset(value);
+        if (!charset.equals(StandardCharsets.UTF_8)) { // Documents are served byte for byte.
+            return SyntaxFault.at(1, 1, "the text is " + charset + "; save it as UTF-8");
+        }
+        String text;
+        try {
+            text = TextFile.decode(value);
+        } catch (NotTextException e) {
+            return SyntaxFault.at(e.line(), e.column(), e.reason());
         }
         return switch (format) {
             case PROPERTIES -> PropertiesSyntax.fault(text);
@@ -80,26 +83,9 @@ public final class SyntaxValidator {
         };
     }
 
-    /** Decodes UTF-8 and strips a byte-order mark. Returns null if the bytes are not valid UTF-8. */
+    /** Returns the text of a value as the client libraries decode it, or null if it is binary. */
     public static @Nullable String text(byte[] value) {
-        String text = StrictText.utf8(value);
-        return text != null && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-    }
-
-    private static SyntaxFault notUtf8(byte[] value) {
-        int mark = value.length < 2 ? 0 : ((value[0] & 0xff) << 8) | (value[1] & 0xff);
-        if (mark == 0xfeff || mark == 0xfffe) {
-            return SyntaxFault.at(1, 1, "the text is UTF-16; save it as UTF-8");
-        }
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(value);
-        CharBuffer out = CharBuffer.allocate(value.length);
-        CoderResult unused = decoder.decode(in, out, true);
-        String sound = out.flip().toString();
-        return SyntaxFault.at(
-                sound,
-                sound.length(),
-                "invalid UTF-8 byte 0x%02x; save the text as UTF-8".formatted(value[in.position()] & 0xff));
+        return StrictText.unicode(value);
     }
 
     private static @Nullable SyntaxFault yamlFault(String text) {

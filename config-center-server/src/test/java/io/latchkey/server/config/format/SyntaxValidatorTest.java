@@ -84,6 +84,7 @@ class SyntaxValidatorTest {
         assertInvalid(PROPERTIES, "# \\u\na=1\nb=c:\\users", 3, 5, "four hexadecimal digits");
         assertInvalid(YAML, "a: \u4e2d".getBytes(Charset.forName("GBK")), 1, 4, "as UTF-8");
         assertInvalid(TEXT, "a".getBytes(StandardCharsets.UTF_16), 1, 1, "UTF-16");
+        assertInvalid(PROPERTIES, "a=1".getBytes(StandardCharsets.UTF_16LE), 1, 2, "UTF-16");
     }
 
     /** Inserts each punctuation character at each position, so that the parsers report as many kinds of errors as possible. */

@@ -17,11 +17,6 @@ import org.jspecify.annotations.Nullable;
  * line of text loses its final line breaks. Caches its last conversion. Thread-safe.
  */
 final class StoredValue {
-    private static final char UNREADABLE = '\uFFFD';
-    private static final int UTF_8_MARK = 0xefbbbf;
-    private static final int UTF_16_MARK = 0xfeff;
-    private static final int UTF_16_MARK_REVERSED = 0xfffe;
-
     /** Null if the value is not text. */
     final @Nullable String text;
     /** Why there is no text, if the cause is not the encoding. */
@@ -158,31 +153,11 @@ final class StoredValue {
     }
 
     static StoredValue of(byte[] stored, int version, long zxid) {
-        String plain = new String(stored, StandardCharsets.UTF_8);
-        if (plain.indexOf(UNREADABLE) < 0 && !hasByteOrderMark(stored, UTF_8_MARK, 3)) {
-            boolean shortened = withoutFinalLineBreaks(plain).length() < plain.length();
-            return new StoredValue(plain, null, shortened ? stored : null, false, false, version, zxid);
-        }
-        return new StoredValue(read(stored), null, stored, false, false, version, zxid);
-    }
-
-    private static @Nullable String read(byte[] stored) {
-        if (hasByteOrderMark(stored, UTF_8_MARK, 3)) {
-            return StrictText.decode(stored, 3, StandardCharsets.UTF_8);
-        } else if (hasByteOrderMark(stored, UTF_16_MARK, 2)) {
-            return StrictText.decode(stored, 2, StandardCharsets.UTF_16BE);
-        } else if (hasByteOrderMark(stored, UTF_16_MARK_REVERSED, 2)) {
-            return StrictText.decode(stored, 2, StandardCharsets.UTF_16LE);
-        }
-        return StrictText.decode(stored, 0, StandardCharsets.UTF_8);
-    }
-
-    private static boolean hasByteOrderMark(byte[] stored, int mark, int length) {
-        int begin = 0;
-        for (int i = 0; i < length && i < stored.length; i++) {
-            begin = begin << 8 | (stored[i] & 0xff);
-        }
-        return stored.length >= length && begin == mark;
+        String text = StrictText.unicode(stored);
+        // Most values are exactly their text, and are not retained twice.
+        boolean isText = text != null
+                && Arrays.equals(stored, withoutFinalLineBreaks(text).getBytes(StandardCharsets.UTF_8));
+        return new StoredValue(text, null, isText ? null : stored, false, false, version, zxid);
     }
 
     boolean hasSameContent(StoredValue other) {

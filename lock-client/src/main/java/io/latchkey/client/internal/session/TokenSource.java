@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.session;
 
 import io.latchkey.protocol.AccessToken;
+import io.latchkey.protocol.StrictText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -46,10 +46,11 @@ public final class TokenSource implements Supplier<String> {
     /** Opens the path each time, so that every way of replacing the file is noticed, whatever its timestamp. */
     private static String textOf(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(FILE_BYTES_MAX);
-            // Windows PowerShell redirects output as UTF-16 with a byte order mark.
-            boolean utf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
-            return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            String text = StrictText.unicode(in.readNBytes(FILE_BYTES_MAX));
+            if (text == null) {
+                throw new IOException("it is not text; save it as UTF-8");
+            }
+            return text;
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("token file " + file + " does not exist", e);
         } catch (IOException e) {

@@ -1,8 +1,9 @@
 package io.latchkey.client.internal.snapshot;
 
+import io.latchkey.protocol.StrictText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,8 +25,12 @@ public final class FailoverFile {
      */
     public static Map<String, String> read(Path file, String prefix) {
         Properties all = new Properties();
-        try (Reader text = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            all.load(text);
+        try {
+            String text = StrictText.unicode(Files.readAllBytes(file));
+            if (text == null) {
+                throw new CharacterCodingException();
+            }
+            all.load(new StringReader(text));
         } catch (NoSuchFileException e) {
             return Map.of(); // The normal case.
         } catch (IOException | IllegalArgumentException e) {

@@ -89,7 +89,7 @@ class ConfigSnapshotFileTest {
     void failover_file_is_filtered_by_view_and_must_be_utf8() throws Exception {
         Path file = dir.resolve("failover.properties");
         assertThat(FailoverFile.read(file, "orders")).isEmpty();
-        Files.writeString(file, "orders/pool.max = 5\norders/db/url=grüße\nother/x=1\n");
+        Files.writeString(file, "\uFEFForders/pool.max = 5\r\norders/db/url=grüße\nother/x=1\n");
         assertThat(FailoverFile.read(file, "orders"))
                 .containsOnlyKeys("pool.max", "db/url")
                 .containsEntry("db/url", "grüße");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings files in the encodings that editors use in different locales. */
-class SettingsFileDecoderTest {
+class SettingsEncodingTest {
     private static final String BOM = "\uFEFF";
 
     @TempDir
@@ -50,6 +50,14 @@ class SettingsFileDecoderTest {
         assertThatThrownBy(() -> clientPort("zoo.cfg", path))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll("zoo.cfg", "UTF-8", "line 2");
+        byte[] yaml = "data:\n  dir: /Köln\n".getBytes(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> clientPort("latchkey.yaml", yaml)).hasMessageContainingAll("line 2", "UTF-8");
+    }
+
+    @Test
+    void utf_16_without_a_byte_order_mark_is_rejected() {
+        byte[] bytes = "clientPort=2182\n".getBytes(StandardCharsets.UTF_16LE);
+        assertThatThrownBy(() -> clientPort("zoo.cfg", bytes)).hasMessageContainingAll("zoo.cfg", "UTF-16", "UTF-8");
     }
 
     /** As when a volume was not mounted or a disk was full. */
@@ -63,7 +71,7 @@ class SettingsFileDecoderTest {
 
     @Test
     void myid_may_have_a_byte_order_mark() throws Exception {
-        Files.writeString(dir.resolve("myid"), BOM + "2\r\n");
+        Files.writeString(dir.resolve("myid"), BOM + "2\r\nZooKeeper reads only one line");
         Path file = Files.writeString(
                 dir.resolve("zoo.cfg"),
                 "dataDir=" + dir + "\nserver.1=127.0.0.1:2888:3888\nserver.2=127.0.0.1:2889:3889\n");
