@@ -99,6 +99,7 @@ public final class ApplyCommand extends ApiCommand {
         }
         options.check().rejectUnintendedContent(given.files());
         ApiClient client = client();
+        new DirectoryLevelCheck(client, from, given).rejectEnclosingFolder();
         if (prune && !folders.keySet().stream().allMatch(this::isOwned)) {
             new DirectoryLevelCheck(client, from, given).requireParentOfNamespaces(folders.keySet());
         }

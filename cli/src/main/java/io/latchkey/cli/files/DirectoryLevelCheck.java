@@ -14,13 +14,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Detects the directory of one namespace, whose key prefixes {@code apply --prune} would treat as namespaces. */
+/** Detects a source of {@code apply} whose top-level directories are not namespaces. */
 record DirectoryLevelCheck(ApiClient client, Path directory, InputFiles given) {
     /** Hidden files, documentation and build scripts, which any directory may have. */
     private static final Pattern REPOSITORY_FILE = Pattern.compile(
             "\\.(?!env).*|.*\\.(?:md|adoc|rst|sh)|[A-Z][a-z]+file|(?:README|LICENSE|NOTICE|CHANGELOG|(?:CODE)?OWNERS)(?:\\.txt)?");
 
     private static final int KEYS_PER_PAGE = 10_000;
+
+    /** @throws CliException if the directory that was zipped would become a new namespace */
+    void rejectEnclosingFolder() throws InterruptedException {
+        String folder = given.enclosingFolder();
+        if (folder != null
+                && given.files().keySet().stream().anyMatch(path -> path.indexOf('/') != path.lastIndexOf('/'))
+                && !namespaces().contains(folder)) {
+            throw new CliException("all files of " + directory + " are in the directory '" + folder
+                    + "', which is not an existing namespace; nothing was changed. Extract the archive, and apply the"
+                    + " directory whose subdirectories are the namespaces");
+        }
+    }
+
+    private List<String> namespaces() throws InterruptedException {
+        return Table.texts(client.get("/namespaces").path("namespaces"), "name");
+    }
 
     /** @throws CliException if the directory resembles an existing namespace */
     void requireParentOfNamespaces(Set<String> subdirectories) throws InterruptedException {
@@ -31,7 +47,7 @@ record DirectoryLevelCheck(ApiClient client, Path directory, InputFiles given) {
                 files.stream().filter(path -> !path.contains("/")).toList();
         String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName())
                 .replaceFirst("\\.zip$", "");
-        for (String namespace : Table.texts(client.get("/namespaces").path("namespaces"), "name")) {
+        for (String namespace : namespaces()) {
             // A repository is often named after one of the namespaces that it contains.
             boolean named = namespace.equals(name) && !subdirectories.contains(name);
             String evidence = named && !topLevel.isEmpty()

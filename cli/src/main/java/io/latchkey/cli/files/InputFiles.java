@@ -2,19 +2,18 @@ package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -25,7 +24,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -36,15 +37,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folders the top-level directories, including empty ones
  * @param skipped the paths that are not keys
- * @param isLatchkeyExport whether {@code latchkey export} wrote the archive, in which case every file is a key
  */
-record InputFiles(
-        SortedMap<String, byte[]> files, Set<String> folders, List<String> skipped, boolean isLatchkeyExport) {
+record InputFiles(SortedMap<String, byte[]> files, Set<String> folders, List<String> skipped, Origin origin) {
+    enum Origin {
+        FILE_SYSTEM,
+        /** An archive that {@code latchkey export} wrote, in which every file is a key. */
+        LATCHKEY_EXPORT,
+        OTHER_ARCHIVE
+    }
+
     /** The server's maximum value size. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
     private static final int FILES_MAX = 100_000;
-    private static final long BYTES_MAX = 256_000_000;
+    /** The values are held several times: as read, as the server has them, and in the requests. */
+    private static final long BYTES_MAX =
+            Math.min(256_000_000, Runtime.getRuntime().maxMemory() / 8);
 
     InputFiles {
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
@@ -53,7 +61,24 @@ record InputFiles(
     }
 
     InputFiles(SortedMap<String, byte[]> files) {
-        this(files, Set.of(), List.of(), false);
+        this(files, Set.of(), List.of(), Origin.FILE_SYSTEM);
+    }
+
+    boolean isLatchkeyExport() {
+        return origin == Origin.LATCHKEY_EXPORT;
+    }
+
+    /**
+     * Returns the directory that contains all files of an archive, or null. Zipping a directory adds one, and nothing
+     * distinguishes it from a directory that is part of the keys.
+     */
+    @Nullable
+    String enclosingFolder() {
+        boolean isEnclosed = origin == Origin.OTHER_ARCHIVE
+                && folders.size() == 1
+                && Stream.concat(files.keySet().stream(), skipped.stream())
+                        .allMatch(path -> path.contains("/") || KeyPathMapper.isIgnored(path));
+        return isEnclosed ? folders.iterator().next() : null;
     }
 
     static InputFiles read(Path source) {
@@ -75,11 +100,11 @@ record InputFiles(
     static InputFiles readOne(Path file) {
         Collector found = new Collector(file, path -> true);
         try (InputStream in = Files.newInputStream(file)) {
-            found.add(String.valueOf(file.getFileName()), in.readNBytes(VALUE_BYTES_MAX + 1));
+            found.add(String.valueOf(file.getFileName()), in);
         } catch (IOException e) {
             throw new CliException("cannot read " + file + ": " + IoErrorMessages.describe(e));
         }
-        return found.files(false);
+        return found.files(Origin.FILE_SYSTEM);
     }
 
     /** Collects files, up to reasonable limits. */
@@ -106,17 +131,19 @@ record InputFiles(
             skipped.add(path);
         }
 
-        /** @param value at most one byte longer than the maximum value size */
-        void add(String path, byte[] value) {
+        /** Reads a wanted file, but no more of it than the limits allow. */
+        void add(String path, InputStream in) throws IOException {
             if (!wanted.test(path)) {
                 skip(path);
                 return;
             }
+            byte[] value = in.readNBytes(VALUE_BYTES_MAX + 1);
             bytes += value.length;
             if (value.length > VALUE_BYTES_MAX) {
                 throw rejection(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
             } else if (files.size() >= FILES_MAX || bytes > BYTES_MAX) {
-                throw rejection("it exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX + " bytes");
+                throw rejection("its content exceeds the limit of " + FILES_MAX + " files or " + BYTES_MAX
+                        + " bytes, and must be divided into several parts");
             } else if (files.put(path, value) != null) {
                 throw rejection("it contains " + path + " twice");
             }
@@ -126,15 +153,27 @@ record InputFiles(
             return new CliException(source + ": " + reason + "; nothing was changed");
         }
 
-        InputFiles files(boolean isLatchkeyExport) {
-            return new InputFiles(files, folders, skipped, isLatchkeyExport);
+        InputFiles files(Origin origin) {
+            return new InputFiles(files, folders, skipped, origin);
         }
     }
 
-    /** Returns the files in a subdirectory, with its name stripped. */
+    /**
+     * Returns the files in a subdirectory, with its name stripped.
+     *
+     * @param folder the value of {@code --prefix}, in which {@code .} is the top level
+     */
     InputFiles under(String folder) {
+        String enclosing = enclosingFolder();
+        if (folder.isEmpty() && enclosing != null) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "all files of the archive are in the directory '" + enclosing + "'; add --prefix "
+                            + KeyName.shellQuote(enclosing)
+                            + " to import its content, or --prefix . if its name is part of the keys. Nothing was changed");
+        }
         String prefix = folder.replaceAll("^/+|/+$", "") + "/";
-        if (prefix.equals("/")) {
+        if (prefix.equals("/") || prefix.equals("./")) {
             return this;
         }
         SortedMap<String, byte[]> found = new TreeMap<>();
@@ -149,7 +188,7 @@ record InputFiles(
                     "nothing found under '" + folder + "'; the source contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
-        return new InputFiles(found, Set.of(), skipped, isLatchkeyExport);
+        return new InputFiles(found, Set.of(), skipped, origin);
     }
 
     /** Returns the values by key. */
@@ -185,7 +224,7 @@ record InputFiles(
             try {
                 FolderReader reader = new FolderReader(folder, found);
                 Files.walkFileTree(folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, reader);
-                return reader.found.files(false);
+                return reader.found.files(Origin.FILE_SYSTEM);
             } catch (IOException e) {
                 throw new CliException("cannot read " + folder + ": " + IoErrorMessages.describe(e));
             }
@@ -228,7 +267,7 @@ record InputFiles(
                         + " directories deep");
             }
             try (InputStream in = Files.newInputStream(file)) {
-                found.add(path(file), in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1));
+                found.add(path(file), in);
             }
             return FileVisitResult.CONTINUE;
         }
@@ -253,25 +292,37 @@ record InputFiles(
         }
 
         static InputFiles read(Path file, InputFiles.Collector found) {
-            try (ZipFile zip = open(file, found)) {
+            try (ZipFile zip = new ZipFile(file.toFile())) {
                 boolean isLatchkeyExport = KeyPathMapper.MARK.equals(zip.getComment());
                 for (ZipEntry entry : Collections.list(zip.entries())) {
-                    String path =
-                            isLatchkeyExport ? entry.getName() : entry.getName().replace('\\', '/');
-                    if (isLatchkeyExport || isFile(path, found)) {
+                    String path = isLatchkeyExport ? entry.getName() : portablePath(entry.getName());
+                    if (isLatchkeyExport ? !entry.isDirectory() : isFile(path, found)) {
                         add(path, zip, entry, found);
                     }
                 }
-                return found.files(isLatchkeyExport);
+                return found.files(isLatchkeyExport ? Origin.LATCHKEY_EXPORT : Origin.OTHER_ARCHIVE);
             } catch (IOException e) {
-                throw new CliException(
-                        "cannot read " + file + " as a directory or zip archive: " + IoErrorMessages.describe(e));
+                String reason = IoErrorMessages.describe(e);
+                throw new CliException("cannot read " + file + " as a directory or zip archive: "
+                        + (reason.contains("bad entry name")
+                                ? "its file names are not UTF-8; extract the archive and pass the directory"
+                                : reason));
             }
+        }
+
+        /** PowerShell writes backslashes, tar starts with {@code ./}, and macOS separates letters from their accents. */
+        private static String portablePath(String name) {
+            return Normalizer.normalize(name.replace('\\', '/').replaceFirst("^\\./", ""), Normalizer.Form.NFC);
         }
 
         private static boolean isFile(String path, InputFiles.Collector found) {
             List<String> names = Arrays.asList(path.split("/"));
-            if (path.startsWith("/") || path.matches("[A-Za-z]:.*") || names.contains("..") || names.contains("")) {
+            if (path.isEmpty()) {
+                return false;
+            } else if (path.startsWith("/")
+                    || path.matches("[A-Za-z]:.*")
+                    || names.contains("..")
+                    || names.contains("")) {
                 throw found.rejection("the entry '" + path + "' points outside the archive");
             } else if (names.stream().anyMatch(KeyPathMapper::isIgnored)) {
                 found.skip(path);
@@ -284,86 +335,15 @@ record InputFiles(
 
         private static void add(String path, ZipFile zip, ZipEntry entry, InputFiles.Collector found)
                 throws IOException {
-            try (InputStream in = zip.getInputStream(entry)) {
-                byte[] value = in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1);
-                CRC32 checksum = new CRC32(); // ZipFile does not verify it.
-                checksum.update(value);
-                if (value.length <= InputFiles.VALUE_BYTES_MAX && checksum.getValue() != entry.getCrc()) {
+            CRC32 checksum = new CRC32(); // ZipFile does not verify it.
+            try (InputStream in = new CheckedInputStream(zip.getInputStream(entry), checksum)) {
+                found.add(path, in);
+                if (found.files.containsKey(path) && checksum.getValue() != entry.getCrc()) {
                     throw found.rejection(path + " has a wrong checksum, so the archive is corrupt");
                 }
-                found.add(path, value);
             } catch (ZipException e) {
                 throw found.rejection(
                         "cannot extract " + path + " (" + e.getMessage() + "); the archive may be password-protected");
-            }
-        }
-
-        /** Java rejects names that are not UTF-8. */
-        private static ZipFile open(Path file, InputFiles.Collector found) throws IOException {
-            try {
-                return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
-            } catch (ZipException e) {
-                if (!String.valueOf(e.getMessage()).contains("bad entry name")) {
-                    throw e;
-                }
-                Charset names = CodePageDetector.ofNames(file);
-                if (names == null) {
-                    throw found.rejection(
-                            "the entry names are not UTF-8 and their encoding is ambiguous; extract the archive and pass the"
-                                    + " directory");
-                }
-                return new ZipFile(file.toFile(), names);
-            }
-        }
-
-        /** Detects the code page of the names in an archive written by Windows, which does not record it. */
-        private static final class CodePageDetector {
-            private static final String CHINA = "GBK";
-            /** Covers everyday Chinese characters, but not the rare ones in GBK. */
-            private static final String COMMON_CHINESE = "GB2312";
-            /** The code pages of America and of western and central Europe. */
-            private static final List<String> WEST = List.of("IBM437", "IBM850", "IBM852");
-
-            private static final int ASCII_MAX = 127;
-
-            private CodePageDetector() {}
-
-            /** Returns null unless exactly one code page decodes the names plausibly. */
-            static @Nullable Charset ofNames(Path archive) {
-                String chinese = names(archive, CHINA);
-                boolean isChinese = chinese != null && isDaily(chinese);
-                String western = names(archive, WEST.get(0));
-                // A letter that is the same in all of these code pages is correct.
-                boolean isWestern = western != null
-                        && WEST.stream().allMatch(page -> western.equals(names(archive, page)))
-                        && western.chars().filter(c -> c > ASCII_MAX).allMatch(Character::isLetter);
-                return isChinese == isWestern ? null : Charset.forName(isChinese ? CHINA : WEST.get(0));
-            }
-
-            private static boolean isDaily(String names) {
-                if (!Charset.isSupported(COMMON_CHINESE)) {
-                    return true;
-                }
-                CharsetEncoder encoder = Charset.forName(COMMON_CHINESE).newEncoder();
-                int[] foreign = names.chars().filter(c -> c > ASCII_MAX).toArray();
-                long daily = Arrays.stream(foreign)
-                        .filter(c -> Character.isIdeographic(c) && encoder.canEncode((char) c))
-                        .count();
-                return 2 * daily > foreign.length;
-            }
-
-            /** Returns null if the names cannot be decoded with this code page. */
-            private static @Nullable String names(Path archive, String page) {
-                if (!Charset.isSupported(page)) {
-                    return null;
-                }
-                try (ZipFile zip = new ZipFile(archive.toFile(), Charset.forName(page))) {
-                    StringBuilder names = new StringBuilder();
-                    zip.stream().map(ZipEntry::getName).forEach(names::append);
-                    return names.toString();
-                } catch (IOException e) {
-                    return null;
-                }
             }
         }
     }

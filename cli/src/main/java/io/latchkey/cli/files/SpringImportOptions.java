@@ -36,7 +36,8 @@ final class SpringImportOptions {
                 InputFiles.read(source, SpringRepository::isPropertyFile).under(prefix);
         check.rejectUnintendedContent(given.files());
         List<String> others = given.skipped().stream()
-                .filter(path -> path.startsWith(prefix.replaceFirst("^/+", "")) && !KeyPathMapper.hasIgnoredName(path))
+                .filter(path ->
+                        path.startsWith(prefix.replaceFirst("^/+|^\\./?$", "")) && !KeyPathMapper.hasIgnoredName(path))
                 .toList();
         return SpringRepository.read(given.files(), others, searchPaths, notes);
     }

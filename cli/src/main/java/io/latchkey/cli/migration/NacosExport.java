@@ -3,6 +3,8 @@ package io.latchkey.cli.migration;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.common.NotTextException;
+import io.latchkey.server.common.TextFile;
 import io.latchkey.server.config.format.ValueFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -32,31 +35,32 @@ public final class NacosExport {
 
     static final String DEFAULT_GROUP = "DEFAULT_GROUP/";
 
+    private static final Pattern NACOS_FILE = Pattern.compile("(.*/)?(\\.metadata\\.yml|DEFAULT_GROUP/[^/]+)");
     private static final String NAME = "[A-Za-z0-9_.:-]{1,256}";
 
     private NacosExport() {}
 
     /** Returns whether the files can only be a Nacos export. Before Nacos 2, most exports had no metadata. */
     public static boolean isExport(Set<String> paths) {
-        return paths.contains(METADATA)
-                || paths.contains(OLD_METADATA)
-                || (paths.stream().anyMatch(path -> path.startsWith(DEFAULT_GROUP))
-                        && paths.stream().allMatch(path -> path.matches("[^/]+/[^/]+")));
+        return paths.contains(OLD_METADATA) || paths.stream().anyMatch(NACOS_FILE.asMatchPredicate());
     }
 
-    /** Strips the enclosing directory of an export that was unpacked and zipped again. */
+    /** Strips the directories that enclose the groups of an export that was unpacked and zipped again. */
     public static SortedMap<String, byte[]> withoutFolder(SortedMap<String, byte[]> files) {
-        String folder = files.keySet().stream()
-                .filter(path -> path.matches("[^/]+/\\.meta(data)?\\.yml"))
-                .map(path -> path.substring(0, path.indexOf('/') + 1))
-                .findFirst()
-                .orElse("");
-        if (folder.isEmpty() || !files.keySet().stream().allMatch(path -> path.startsWith(folder))) {
+        String first = files.isEmpty() ? "" : files.firstKey();
+        String folder = first.substring(0, first.indexOf('/') + 1);
+        if (folder.isEmpty()
+                || !files.keySet().stream().allMatch(path -> path.startsWith(folder))
+                || files.keySet().stream().noneMatch(NacosExport::isTooDeep)) {
             return files;
         }
         SortedMap<String, byte[]> inside = new TreeMap<>();
         files.forEach((path, value) -> inside.put(path.substring(folder.length()), value));
-        return inside;
+        return withoutFolder(inside);
+    }
+
+    private static boolean isTooDeep(String path) {
+        return path.indexOf('/') != path.lastIndexOf('/');
     }
 
     /** Reads all groups, each placed where its clients look for it, or one group as plain data IDs. */
@@ -76,6 +80,10 @@ public final class NacosExport {
             }
             if (place.isEmpty()) {
                 return;
+            } else if (isTooDeep(path)) {
+                throw new CliException("the files of a Nacos export must be named GROUP/DATA-ID, but one is " + path
+                        + "; extract the archive, and import only the directory that contains the groups, or add"
+                        + " --from files to keep the paths as keys. Nothing was changed");
             }
             values.put(place, value);
             Metadata about = metadata.getOrDefault(path, new Metadata("", ""));
@@ -122,8 +130,7 @@ public final class NacosExport {
     /** Returns the metadata by path. */
     private static Map<String, Metadata> metadata(byte @Nullable [] metadata) {
         Map<String, Metadata> byPath = new TreeMap<>();
-        String text = metadata == null ? "" : new String(metadata, StandardCharsets.UTF_8);
-        if (text.isBlank()) {
+        if (metadata == null) {
             return byPath;
         }
         try {
@@ -134,7 +141,7 @@ public final class NacosExport {
             DumperOptions unused = new DumperOptions();
             Object read = new Yaml(
                             new SafeConstructor(new LoaderOptions()), new Representer(unused), unused, onlyStrings)
-                    .load(text);
+                    .load(TextFile.decode(metadata));
             if (read instanceof Map<?, ?> map && map.get("metadata") instanceof List<?> list) {
                 for (Object each : list) {
                     if (each instanceof Map<?, ?> one) {
@@ -142,7 +149,7 @@ public final class NacosExport {
                     }
                 }
             }
-        } catch (YAMLException e) {
+        } catch (NotTextException | YAMLException e) {
             throw new CliException("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
         }
         return byPath;

@@ -12,11 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads archives written by Nacos, Apollo and Windows, and rejects malicious ones. */
@@ -46,23 +50,16 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void gbk_entry_names_with_backslashes_are_decoded() throws IOException {
-        assertThat(read(Charset.forName("GBK"), Map.of("db\\\u914d\u7f6e.txt", "1", "__MACOSX/._a", "x")))
-                .isEqualTo(Map.of("db/\u914d\u7f6e.txt", "1"));
+    void entry_names_of_powershell_tar_and_finder_become_plain_keys() throws IOException {
+        assertThat(read(UTF_8, Map.of("db\\配置", "1", "./", "", "./a", "2", "cafe\u0301", "3", "__MACOSX/._a", "x")))
+                .isEqualTo(Map.of("db/配置", "1", "a", "2", "caf\u00e9", "3"));
     }
 
-    @Test
-    void entry_names_in_european_code_pages_are_decoded_or_rejected() throws IOException {
-        assertThat(read(Charset.forName("IBM850"), Map.of("Gr\u00f6\u00dfen.yaml", "1", "configuraci\u00f3n", "2")))
-                .isEqualTo(Map.of("Gr\u00f6\u00dfen.yaml", "1", "configuraci\u00f3n", "2"));
-        for (String name :
-                new String[] {"param\u00e8tres/IBM850", "ksi\u0105\u017cki/IBM852", "\u043a\u043b\u044e\u0447/IBM866"
-                }) {
-            String[] parts = name.split("/");
-            assertThatThrownBy(() -> read(Charset.forName(parts[1]), Map.of(parts[0], "1")))
-                    .as(name)
-                    .hasMessageContaining("extract the archive");
-        }
+    @ParameterizedTest
+    @CsvSource({"GBK, 配置.txt", "IBM850, Größen.yaml", "IBM866, ключ"})
+    void code_page_of_entry_names_is_not_guessed(Charset names, String name) {
+        assertThatThrownBy(() -> read(names, Map.of(name, "1")))
+                .hasMessageContainingAll("not UTF-8", "extract the archive");
     }
 
     @ParameterizedTest
@@ -72,6 +69,16 @@ class ArchiveReaderTest {
         assertThatThrownBy(() -> InputFiles.read(file))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("points outside the archive");
+    }
+
+    @Test
+    @Tag("long")
+    void many_expanding_entries_are_rejected_with_the_limit() throws IOException {
+        String value = "0".repeat(InputFiles.VALUE_BYTES_MAX);
+        Path file = zip(UTF_8, IntStream.range(0, 300).boxed().collect(Collectors.toMap(i -> "k" + i, _ -> value)));
+        assertThatThrownBy(() -> InputFiles.read(file))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining("exceeds the limit of");
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -208,6 +209,52 @@ class ImportExportTest {
 
         server.runOk("gray", "start", "canary+db/user", "gray", "--address", "::/0");
         assertFails(server.run(export), ExitCode.CONFLICT, "canary+db");
+    }
+
+    /** Zips a directory as Finder does. */
+    private static String zipped(String folder, String... paths) throws IOException {
+        Path file = Files.createTempFile(dir, "", ".zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry(folder + "/"));
+            zip.putNextEntry(new ZipEntry("__MACOSX/._" + folder));
+            for (String path : paths) {
+                zip.putNextEntry(new ZipEntry(folder + "/" + path));
+                zip.write("a: 1".getBytes(UTF_8));
+            }
+        }
+        return file.toString();
+    }
+
+    private static Set<String> keys(String namespace) throws IOException {
+        Path zip = dir.resolve(namespace + ".zip");
+        server.runOk("export", namespace, zip.toString());
+        return InputFiles.read(zip).files().keySet();
+    }
+
+    @Test
+    void directories_around_a_nacos_export_are_not_part_of_the_keys() throws IOException {
+        server.runOk("import", "nacos1", zipped("tmp/export", "DEFAULT_GROUP/a.yaml", "PAY/b.yaml"));
+        assertThat(keys("nacos1")).containsExactly("PAY/b.yaml", "a.yaml");
+        server.runOk("import", "nacos2", zipped("export", "PAY/b.yaml"), "--from", "nacos");
+        assertThat(keys("nacos2")).containsExactly("PAY/b.yaml");
+        String two = zipped("exports", "dev/DEFAULT_GROUP/a.yaml", "prod/DEFAULT_GROUP/a.yaml");
+        assertFails(server.run("import", "nacos3", two), ExitCode.FAILED, "GROUP/DATA-ID", "--from files");
+    }
+
+    @Test
+    void directory_around_all_files_of_an_archive_is_not_silently_part_of_the_keys() throws IOException {
+        String zip = zipped("config", "wrapped/a.yaml");
+        assertFails(server.run("import", "stripped", zip), ExitCode.USAGE, "--prefix config", "--prefix .");
+        assertFails(server.run("import", "--from", "spring", zip), ExitCode.USAGE, "--prefix config");
+        assertFails(server.run("apply", "-f", zip), ExitCode.FAILED, "'config'", "Extract the archive");
+
+        server.runOk("import", "stripped", zip, "--prefix", "config");
+        assertThat(keys("stripped")).containsExactly("wrapped/a.yaml");
+        server.runOk("import", "kept", zip, "--prefix", ".");
+        assertThat(keys("kept")).containsExactly("config/wrapped/a.yaml");
+        server.runOk("apply", "-f", zipped("single", "a.yaml"));
+        server.runOk("apply", "-f", zipped("single", "db/b.yaml"));
+        assertThat(keys("single")).containsExactly("a.yaml", "db/b.yaml");
     }
 
     @Test
