@@ -1,5 +1,7 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.server.config.format.SyntaxFault;
+import io.latchkey.server.config.format.YamlAmbiguityCheck;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +45,9 @@ final class YamlFile {
     /** @param file the file name, for messages */
     static Map<Setting<?>, SourcedValue> parse(String file, String text, ValidationErrors problems) {
         YamlFile yaml = new YamlFile(file, problems);
+        for (SyntaxFault fault : YamlAmbiguityCheck.mistypedSeparators(text)) {
+            problems.add(file + ", line " + fault.line() + ": " + fault.message());
+        }
         LoaderOptions limits = new LoaderOptions();
         limits.setCodePointLimit(CHARS_MAX);
         limits.setMaxAliasesForCollections(ALIASES_MAX);

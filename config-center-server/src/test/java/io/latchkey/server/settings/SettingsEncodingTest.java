@@ -60,6 +60,13 @@ class SettingsEncodingTest {
         assertThatThrownBy(() -> clientPort("zoo.cfg", bytes)).hasMessageContainingAll("zoo.cfg", "UTF-16", "UTF-8");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"dir: \u00a0/data", "dir: /data\u00a0", "dir: /data\u00a0# comment", "dir:\u00a0/data"})
+    void no_break_space_from_a_web_page_is_rejected(String line) {
+        byte[] bytes = ("data:\n  " + line + "\n").getBytes(StandardCharsets.UTF_8);
+        assertThatThrownBy(() -> clientPort("latchkey.yaml", bytes)).hasMessageContainingAll("line 2", "U+00A0");
+    }
+
     /** As when a volume was not mounted or a disk was full. */
     @ParameterizedTest
     @ValueSource(strings = {"", BOM, "\n \r\n"})
