@@ -2147,6 +2147,8 @@ paths:
           in: query
           description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        - $ref: "#/components/parameters/After"
+        - {name: until, in: query, description: "Only events up to this Unix time in milliseconds", schema: {type: integer, format: int64}}
       responses:
         "200":
           description: The events
@@ -2557,6 +2559,7 @@ paths:
           in: query
           description: Maximum number of holders and of waiters per lock
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        - $ref: "#/components/parameters/After"
       responses:
         "200":
           description: The locks
@@ -3566,13 +3569,19 @@ paths:
         - {name: key, in: query, description: "A namespace or key such as `orders/pool.max`. Includes its child keys, approvals, settings and gray releases", schema: {type: string}}
         - {name: target, in: query, description: "The target as recorded, such as `config:orders/pool.max`", schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of results}
+        - {name: before, in: query, description: Only records with a lower `number`, schema: {type: string}}
       security: [{adminKey: []}, {}]
       responses:
         "200":
           description: The records
           content:
             application/json:
-              schema: {type: object, required: [records], properties: {records: {type: array, items: {$ref: "#/components/schemas/AuditRecord"}}}}
+              schema:
+                type: object
+                required: [records]
+                properties:
+                  records: {type: array, items: {$ref: "#/components/schemas/AuditRecord"}}
+                  next: {type: string, description: The `before` value for the next page. Absent on the last page}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/webhooks:
@@ -5205,6 +5214,7 @@ components:
       type: object
       required: [events]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         serversSinceMs: {$ref: "#/components/schemas/Moment", description: Start of the period for which server events are available}
         events:
           type: array
@@ -5445,6 +5455,7 @@ components:
       type: object
       required: [total, complete, nowMs, deadlocks, locks]
       properties:
+        next: {$ref: "#/components/schemas/Next"}
         deadlocks: {type: integer, description: "Number of current deadlocks, certain and possible"}
         certainDeadlocks: {type: integer, description: Number of current deadlocks that are certain}
         layout: {type: string, enum: [QUEUE, LEADER_LATCH, EMPTY, UNKNOWN], description: "What is stored at the requested `path`. EMPTY is a free lock; UNKNOWN may be in use by another recipe"}

@@ -2,8 +2,8 @@
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { saveFile } from '../components/file-buttons.js';
+import { ListState, PAGE_ROWS, usePolledPage } from '../components/list.js';
 import { Popup } from '../components/popup.js';
-import { usePolled } from '../hooks/requests.js';
 import { formatDate, formatDateTime, formatNumber, formatTime, t } from '../i18n.js';
 import { ACTIONS, keyTarget, parseTimeFilter, recordTargets } from '../logic/access.js';
 import { sortableTime, toCsv, toJsonLines } from '../logic/csv.js';
@@ -12,9 +12,8 @@ import { link, route, toast } from '../state.js';
 import { AccessTable } from './shared.js';
 
 const SECONDS = 15;
-const SHOWN = 500;
-/** Number of records that the server retains. A filtered view loads all of them, so it polls less often. */
-const KEPT = 10_000;
+/** The server's maximum page size. Names are filtered here, which can require many records, so it polls less often. */
+const SEARCHED = 10_000;
 const FILTERED_SECONDS = 60;
 
 const TIMES = ['since', 'until'];
@@ -94,11 +93,19 @@ export function AuditLog() {
   const target = route.value.query.get('target') ?? '';
   const action = route.value.query.get('action') ?? '';
   const { since, until } = parseTimeFilter(route.value.query);
-  const filtered = Boolean(who || target || action || since || until);
-  const filter = ({ records }) => records.filter(r => matches(who, r.who, r.whoName) && matches(target, ...recordTargets(r)));
-  const loadRecords = limit => api.audit({ limit, action, since, until });
-  const { answer, error } = usePolled(() => loadRecords(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
-  const records = answer && filter(answer).slice(0, SHOWN);
+  const searching = Boolean(who || target);
+  /** Returns up to `wanted` matching records that precede the one with the number `before`. */
+  const load = async (wanted, before) => {
+    const found = [];
+    do {
+      const page = await api.audit({ limit: searching ? SEARCHED : Math.min(wanted + 1, SEARCHED), action, since, until, before });
+      found.push(...page.records.filter(r => matches(who, r.who, r.whoName) && matches(target, ...recordTargets(r))));
+      before = page.next;
+    } while (before && found.length <= wanted);
+    return { records: found.slice(0, wanted), next: found.length > wanted ? found[wanted - 1].number : undefined };
+  };
+  const list = usePolledPage(before => load(PAGE_ROWS, before), searching ? FILTERED_SECONDS : SECONDS, [who, target, action, since, until]);
+  const records = list.answer?.records ?? [];
   /** Shows the date only on the first record of each day. */
   const when = (r, i) => html`<time title=${formatDateTime(r.timeMs)}>${i > 0 && formatDate(records[i - 1].timeMs) === formatDate(r.timeMs) ? '' : html`<div>${formatDate(r.timeMs)}</div>`}${formatTime(r.timeMs)}</time>`;
   const row = (r, i) => ({ key: r.number ?? r.zxid + r.target, cells: [
@@ -116,9 +123,8 @@ export function AuditLog() {
       ${TIMES.map(name => html`<label class="field"><span>${t(`audit.${name}`)}</span>
         <input name=${name} type="datetime-local" defaultValue=${inField({ since, until }[name])} /></label>`)}
       <button type="submit">${t('audit.filter')}</button>
-      <${Download} load=${async () => filter(await loadRecords(KEPT))} />
+      <${Download} load=${async () => (await load(Infinity)).records} />
     </form>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${answer && html`<${AccessTable} title=${t('access.audit')} columns=${COLUMNS} rows=${records.map(row)} empty=${t('audit.none')} />`}
-    ${records?.length === SHOWN && html`<p class="quiet">${t('audit.cut', { n: formatNumber(SHOWN) })}</p>`}`;
+    ${list.answer && html`<${AccessTable} title=${t('access.audit')} columns=${COLUMNS} rows=${records.map(row)} empty=${t('audit.none')} />`}
+    <${ListState} ...${list} />`;
 }

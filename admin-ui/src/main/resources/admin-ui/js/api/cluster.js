@@ -6,7 +6,7 @@ export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
 /** The client ports of this server. A port is negative if it is disabled. @return {Promise<import('./types.js').Result<'getPorts'>>} */
 export const ports = () => call('GET', '/ports');
 /** Recent events, as observed by this server. */
-export const timeline = limit => call('GET', `/cluster/timeline${query({ limit })}`);
+export const timeline = (limit, until, after) => call('GET', `/cluster/timeline${query({ limit, until, after })}`);
 export const metrics = () => call('GET', '/cluster/figures');
 /** Makes a request conditional on the membership version. */
 const ifMatch = version => ({ 'If-Match': `"${version}"` });

@@ -1,11 +1,10 @@
 // The activity feed, newest first: releases, gray releases, leader and membership changes, and force-releases.
-import { html, useState } from '../../vendor/ui.js';
+import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState, usePolledPage } from '../components/list.js';
 import { GrayEvent } from '../config/gray-events.js';
 import { NamespaceLink } from '../config/namespaces.js';
-import { usePolled } from '../hooks/requests.js';
 import { formatRecent, t } from '../i18n.js';
 import { link } from '../state.js';
 import { keyNames, ReleaseSummary } from './release-summary.js';
@@ -14,9 +13,6 @@ const POLL_S = 3;
 const SHOWN = 30;
 /** Number of releases whose values load immediately. Each costs a request. */
 const EARLY = 4;
-const SHOWN_MAX = 500;
-/** The server's maximum page size, used when filtering by time. */
-const SEARCHED = 1000;
 const ICONS = { release: 'release', gray: 'gray', leader: 'leader', down: 'offline', up: 'server', joined: 'plus', left: 'close', started: 'refresh', lock: 'locks' };
 
 function Release({ event, early }) {
@@ -38,23 +34,24 @@ function What({ event, early }) {
     ${event.kind === 'down' && event.seenBy && html` <span class="quiet">${t('timeline.seen', { n: event.seenBy.length, ids: event.seenBy.join(', ') })}</span>`}`;
 }
 
+async function loadPage(span, after) {
+  const page = await api.timeline(SHOWN, span ? Math.floor(span.to) : undefined, after);
+  const events = page.events.filter(event => !span || event.timeMs >= span.from);
+  return { ...page, events, next: events.length === page.events.length ? page.next : undefined };
+}
+
 /** @param {{span: import('../logic/time-range.js').Span|null}} props `span` restricts the events to a time range */
 export function Timeline({ span }) {
-  const [more, setLimit] = useState(SHOWN);
-  const limit = span ? SEARCHED : more;
-  const { answer, error } = usePolled(() => api.timeline(limit), POLL_S, [limit]);
-  if (error && !answer) return html`<p class="quiet">${error.message}</p>`;
-  if (!answer) return html`<${Skeleton} />`;
-  const events = answer.events.filter(event => !span || (event.timeMs >= span.from && event.timeMs <= span.to)).slice(0, SHOWN_MAX);
-  const cut = span && answer.events.length === limit && answer.events.at(-1).timeMs > span.from;
+  const list = usePolledPage(after => loadPage(span, after), POLL_S, [span]);
+  const { answer } = list;
+  if (!answer) return html`<${ListState} ...${list} />`;
+  const { events } = answer;
   /** Release and lock events are persisted, but server events are held in memory since startup. */
-  const unknown = !cut && answer.events.length < limit && answer.serversSinceMs > (span?.from ?? 0);
+  const unknown = !answer.next && answer.serversSinceMs > (span?.from ?? 0);
   const first = events.filter(event => event.kind === 'release').slice(0, EARLY);
   const since = unknown && html`<p class="quiet">${t('timeline.since', { time: formatRecent(answer.serversSinceMs) })}</p>`;
-  if (!events.length) return html`<p class="quiet" id="timeline">${t(cut ? 'timeline.far' : span ? 'timeline.nothing' : 'timeline.none')}</p>${since}`;
+  if (!events.length && !list.onPrevious) return html`<p class="quiet" id="timeline">${t(span ? 'timeline.nothing' : 'timeline.none')}</p>${since}`;
   return html`<ol class="timeline" id="timeline">${events.map(event => html`<li key=${`${event.timeMs} ${event.kind} ${event.namespace ?? event.server} ${event.number} ${event.zxid}`}>
       <span class="quiet">${formatRecent(event.timeMs)}</span><${Icon} name=${ICONS[event.kind]} /><span><${What} event=${event} early=${first.includes(event)} /></span></li>`)}</ol>
-    ${since}
-    ${cut && html`<p class="quiet">${t('timeline.far')}</p>`}
-    ${!span && answer.events.length === limit && limit < SHOWN_MAX && html`<p><button type="button" onClick=${() => setLimit(Math.min(SHOWN_MAX, limit * 4))}>${t('timeline.more')}</button></p>`}`;
+    <${ListState} ...${list} empty=${!events.length && t('list.end')} />${since}`;
 }

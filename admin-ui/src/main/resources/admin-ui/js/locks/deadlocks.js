@@ -2,6 +2,7 @@
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
+import { ListState } from '../components/list.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { shortNames, withOwnerLabels } from '../logic/instance-names.js';
@@ -48,8 +49,9 @@ function Cycles({ certain, sessions, answer, at, onTake }) {
 
 /** Renders nothing without deadlocks. @param sessions sessions by ID @param onTake called with the request to cancel; absent without permission */
 export function Deadlocks({ sessions, onTake }) {
-  const { answer, at } = usePolled(api.deadlocks, 1);
-  if (!answer || answer.deadlocks.length === 0) return null;
+  const list = usePolled(api.deadlocks, 1);
+  const { answer, at, error } = list;
+  if (!answer || answer.deadlocks.length === 0) return error?.status !== 403 && html`<${ListState} ...${list} optional />`;
   return html`<section class="panel scroll" id="deadlocks" tabindex="0" aria-label=${t('locks.deadlocks')}>
     ${[true, false].map(certain => html`<${Cycles} certain=${certain} sessions=${sessions} answer=${answer} at=${at} onTake=${onTake} />`)}
   </section>`;

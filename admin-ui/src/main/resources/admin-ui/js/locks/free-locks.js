@@ -10,7 +10,6 @@ import { link } from '../state.js';
 /** @typedef {Result<'listLockHistory'>['holds']} Holds */
 
 const HOLDS = 1000;
-const SHOWN = 8;
 /** The server reads its history files for each request, so typing reuses the response. */
 const REUSE_MS = 10_000;
 
@@ -37,7 +36,6 @@ export async function findFreeLocks(words, active) {
   );
   return [...new Map(matching.map(hold => [hold.path, hold.name]))]
     .filter(([path]) => !active.some(lock => lock.path === path))
-    .slice(0, SHOWN)
     .map(([path, name]) => ({ text: name, href: link('locks', path) }));
 }
 

@@ -15,15 +15,16 @@ const RECENT_MS = 2 * ALL_SECONDS * 1000;
 const load = api.lockHistory;
 
 /**
- * Returns the latest holds that the user may read, or null while loading. There are none if the history is unavailable.
+ * Returns the latest holds that the user may read, which are absent until they are loaded.
  * @param {number} clockOffsetMs the server's time minus the browser's
  */
 export function useLatestHolds(clockOffsetMs) {
   const all = usePolled(() => load({}), ALL_SECONDS);
   const recent = usePolled(() => load({ fromMs: Date.now() + clockOffsetMs - RECENT_MS }), RECENT_SECONDS);
-  if (!all.answer && !all.error) return null;
+  if (!all.answer) return { error: all.error, refresh: all.refresh };
   const ended = [all, recent].flatMap(({ answer }) => answer?.holds ?? []).filter(hold => hold.outcome !== 'HELD');
-  return [...new Map(ended.map(hold => [hold.token + hold.path, hold])).values()]
+  const holds = [...new Map(ended.map(hold => [hold.token + hold.path, hold])).values()]
     .sort((a, b) => (b.endMs ?? 0) - (a.endMs ?? 0))
     .slice(0, SHOWN);
+  return { holds };
 }

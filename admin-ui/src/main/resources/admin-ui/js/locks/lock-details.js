@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
+import { RestInTree } from '../components/list.js';
 import { PagePlaceholder } from '../components/page-placeholder.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
@@ -45,7 +46,7 @@ function Queue({ lock, sessions, answer, at, onTake }) {
           ${withOwnerLabels(lock.queue, sessions).map((e, i) => row(e, formatNumber(i + 1), false))}
         </tbody>
       </table>
-      ${lock.waiting > lock.queue.length && html`<p class="quiet">${t('locks.more', { n: formatNumber(lock.waiting) })}</p>`}
+      <${RestInTree} shown=${lock.holders.length + lock.queue.length} total=${lock.held + lock.waiting} path=${lock.path} />
     </section>`;
 }
 

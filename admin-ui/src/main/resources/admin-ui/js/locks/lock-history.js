@@ -1,8 +1,7 @@
 // The past holds of one lock or election, or of all.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { Skeleton } from '../components/skeleton.js';
-import { usePolled } from '../hooks/requests.js';
+import { ListState, usePolledPage } from '../components/list.js';
 import { formatDateTime, formatElapsed, t, timeZone } from '../i18n.js';
 import { spanOf } from '../logic/hold-timeline.js';
 import { toInputValue } from '../logic/point-in-time.js';
@@ -49,7 +48,7 @@ function Gaps({ history: { gaps, servers } }) {
 }
 
 function Filters({ atMs, around, lost }) {
-  const change = changes => setQuery({ ...changes, before: '' }, true);
+  const change = changes => setQuery(changes, true);
   // A partially typed time must not reset the field.
   const changeTime = ({ target }) => target.validity.valid && change({ at: target.value && new Date(target.value).toISOString() });
   return html`<div class="row">
@@ -76,22 +75,18 @@ export function LockHistory({ path }) {
   const atMs = Date.parse(query.get('at') ?? '');
   const around = Object.keys(MARGINS_MS).find(x => x === query.get('around')) ?? 'minute';
   const selected = atMs ? { from: atMs, to: atMs + MINUTE_MS - 1 } : null;
-  const filters = { path, lost: query.has('lost'), before: query.get('before'),
+  const filters = { path, lost: query.has('lost'),
     fromMs: selected && selected.from - MARGINS_MS[around], toMs: selected && selected.to + MARGINS_MS[around] };
-  const { answer, error } = usePolled(() => loadHistory(filters), path && !selected ? 5 : 30, [filters]);
+  const list = usePolledPage(before => loadHistory({ ...filters, before }), path && !selected ? 5 : 30, [filters]);
+  const { answer } = list;
   return html`<section class="panel" id="lock-history">
     <div class="heading"><h2>${t(path ? 'holds.title' : 'holds.all')}</h2><${Filters} atMs=${atMs} around=${around} lost=${filters.lost} /></div>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    ${answer ? html`<${Gaps} history=${answer} />` : !error && html`<${Skeleton} />`}
-    ${answer?.holds.length === 0 && html`<p class="empty">${t('holds.none')}</p>`}
+    ${answer && html`<${Gaps} history=${answer} />`}
     ${answer?.preceding && html`<p class="banner plain" role="status">${t('holds.preceding')}</p>`}
     ${answer?.holds.length > 0 && html`
       <${HoldTimeline} history=${answer} span=${spanOf(answer.holds, answer.nowMs, selected)} selected=${selected} labelOf=${path ? holderOf : hold => hold.name} />
       <${HoldTable} holds=${answer.holds} named=${!path} label=${t('holds.title')} />`}
-    <div class="row">
-      ${filters.before && html`<button type="button" onClick=${() => setQuery({ before: '' })}>${t('holds.newest')}</button>`}
-      ${answer?.next && html`<button type="button" onClick=${() => setQuery({ before: answer.next })}>${t('holds.older')}</button>`}
-    </div>
+    <${ListState} ...${list} empty=${!answer?.holds.length && t('holds.none')} />
   </section>`;
 }
 

@@ -3,7 +3,7 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Chart } from '../components/chart.js';
 import { LockSnippet } from '../components/client-snippets.js';
-import { Skeleton } from '../components/skeleton.js';
+import { ListState, PAGE_ROWS, Pager, usePage, usePolledPage } from '../components/list.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
 import { useSessions } from '../hooks/sessions.js';
@@ -20,12 +20,12 @@ import { HoldTable } from './lock-history.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
 import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 
-const SHOWN = 200;
+const FEW = 20;
 const PLACES = 3;
 /** Time range of the contention chart. */
 const HOURS = 6;
-/** The server's maximum page size, used when filtering. */
-const SEARCHED = { locks: 1000, places: 100 };
+/** The number of entries per lock that a filter searches. */
+const PLACES_SEARCHED = 100;
 
 /** The number of waiters, with the first few and those that match the filter. */
 const Waiting = ({ lock }) => (lock.waiting === 0 ? html`<span class="quiet">–</span>` : html`${formatNumber(lock.waiting)}
@@ -47,12 +47,13 @@ function Row({ lock, answer, at, onTake }) {
 
 /** Recent force-releases and removed waiters. Renders nothing if there are none. */
 function ForcedReleases({ filter }) {
-  const { answer } = usePolled(api.forcedReleases, 5);
-  const records = answer?.forcedReleases.filter(r => matches(filter, r.name, r.owner, r.session, r.token) || r.token === parseFencingToken(filter)) ?? [];
-  if (!records.length) return null;
+  const list = usePolled(api.forcedReleases, 5);
+  const records = list.answer?.forcedReleases.filter(r => matches(filter, r.name, r.owner, r.session, r.token) || r.token === parseFencingToken(filter)) ?? [];
+  const page = usePage(records, [filter], FEW);
+  if (!records.length) return html`<${ListState} ...${list} optional />`;
   return html`<section class="panel scroll" id="interventions" tabindex="0" aria-label=${t('locks.taken')}><h2>${t('locks.taken')}</h2><table>
     <${TableHead} names=${['taken.when', 'taken.action', 'name', 'owner', 'token', 'taken.by', 'taken.reason']} />
-    <tbody>${records.map(r => html`<tr key=${r.zxid}>
+    <tbody>${page.rows.map(r => html`<tr key=${r.zxid}>
       <td>${formatDateTime(r.timeMs)}</td>
       <td>${t(r.held ? 'locks.take' : 'locks.dequeue')}</td>
       <td class="mono long">${r.name}</td>
@@ -60,39 +61,39 @@ function ForcedReleases({ filter }) {
       <td>${r.author || '–'} <span class="quiet">${r.from}</span></td>
       <td>${r.reason}</td>
     </tr>`)}</tbody>
-  </table></section>`;
+  </table><${Pager} ...${page} /></section>`;
 }
 
 /** Links to the history of the matching locks that are not in the table. */
 function FreeLocks({ filter, shown }) {
-  const { answer, error } = usePolled(() => findFreeLocks(filter, shown), 30, [filter, shown.map(lock => lock.path)]);
-  const links = answer?.length ? answer : (answer || error) && !shown.length && [historyLink(filter)];
-  return links && html`<p class="row" id="free-locks">${links === answer && t('locks.free')}${links.map(({ text, href }) => html`<a key=${href} href=${href}>${text}</a>`)}</p>`;
+  const list = usePolled(() => findFreeLocks(filter, shown), 30, [filter, shown.map(lock => lock.path)]);
+  const { rows, ...paging } = usePage(list.answer ?? [], [filter], FEW);
+  const links = rows.length ? rows : (list.answer || list.error) && !shown.length && [historyLink(filter)];
+  return html`${links && html`<p class="row" id="free-locks">${links === rows && t('locks.free')}${links.map(({ text, href }) => html`<a key=${href} href=${href}>${text}</a>`)}</p>`}
+    <${ListState} ...${list} ...${paging} optional />`;
 }
 
 function Table({ answer, at, filter, sessions, onTake }) {
   const locks = answer.locks.map(lock => ({ ...lock, holders: withOwnerLabels(lock.holders, sessions), queue: withOwnerLabels(lock.queue, sessions) }));
   const shown = filterLocks(locks, filter, PLACES);
+  const page = usePage(shown, [filter]);
   if (!filter && !shown.length) return null;
   return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
     ${shown.length > 0 && html`<table id="locks" class="stacked">
       <${TableHead} names=${['name', 'holder', 'since.held', 'waiting', 'token']} last=${t('locks.actions')} />
-      <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path + lock.kind} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
+      <tbody>${page.rows.map(lock => html`<${Row} key=${lock.path + lock.kind} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
     </table>`}
+    <${Pager} ...${page} />
     ${filter && !shown.length && html`<p class="quiet">${t('locks.filter.none')}</p>`}
     ${filter && html`<${FreeLocks} filter=${filter} shown=${shown} />`}
-    ${shown.length > SHOWN && html`<p class="quiet">${
-      t('locks.cut', { shown: formatNumber(SHOWN), total: formatNumber(shown.length) })}</p>`}
-    ${answer.locks.length < answer.total && html`<p class="quiet">${
-      t(filter ? 'locks.searched' : 'locks.cut', { shown: formatNumber(answer.locks.length), total: formatNumber(answer.total) })}</p>`}
   </section>`;
 }
 
 /** The latest holds, or the first steps if no lock has been used. */
 function LatestHolds({ answer, at }) {
-  const holds = useLatestHolds(answer.nowMs - at);
-  const idle = !answer.locks.length;
-  if (!holds) return html`<${Skeleton} />`;
+  const { holds, ...state } = useLatestHolds(answer.nowMs - at);
+  const idle = !answer.total;
+  if (!holds) return html`<${ListState} ...${state} />`;
   if (!holds.length) return idle && html`<section class="panel"><div class="empty"><p>${t('locks.none')}</p><${LockSnippet} /></div></section>`;
   return html`${idle && html`<p class="quiet">${t('locks.none')}</p>`}
     <section class="panel" id="latest-holds"><h2>${t('holds.latest')}</h2>
@@ -116,9 +117,10 @@ export function LockList() {
   const filtered = filter.trim() !== '';
   const [taking, setTaking] = useState(/** @type {any} */ (null));
   const mayTake = usePermission('administer', 'lock:').some;
-  const { answer, at, error, refresh } = usePolled(
-    () => (filtered ? api.findLocks(parseFencingToken(filter), order, SEARCHED.locks, SEARCHED.places) : api.locks(order, SHOWN, PLACES)),
+  const list = usePolledPage(
+    after => (filtered ? api.findLocks(parseFencingToken(filter), order, PLACES_SEARCHED) : api.locks(order, PAGE_ROWS, PLACES, after)),
     filtered ? 5 : 2, [order, filtered, parseFencingToken(filter)]);
+  const { answer, at, refresh } = list;
   const sessions = useSessions();
   return html`<div class="page">
     <div class="heading"><h1>${t('locks.title')}${answer && html` <span class="quiet">${formatNumber(answer.total)}</span>`}</h1>
@@ -130,10 +132,9 @@ export function LockList() {
         </select></label>
         <a class="button" href="#/locks?view=history">${t('holds.title')}</a>
       </div></div>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <${Deadlocks} sessions=${sessions} onTake=${mayTake && setTaking} />
-    ${answer ? html`<${Table} answer=${answer} at=${at} filter=${filter.trim()} sessions=${sessions} onTake=${mayTake && setTaking} />`
-      : !error && html`<${Skeleton} />`}
+    ${answer && html`<${Table} answer=${answer} at=${at} filter=${filter.trim()} sessions=${sessions} onTake=${mayTake && setTaking} />`}
+    <${ListState} ...${list} />
     ${answer && !filtered && html`<${LatestHolds} answer=${answer} at=${at} />`}
     <${Contention} />
     <${ForcedReleases} filter=${filter} />

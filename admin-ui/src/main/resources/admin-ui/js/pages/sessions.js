@@ -3,6 +3,7 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
+import { Pager, usePage } from '../components/list.js';
 import { PagePlaceholder } from '../components/page-placeholder.js';
 import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
@@ -17,6 +18,8 @@ import { link, route, setQuery, toast, useTitle } from '../state.js';
 
 const POLL_S = 3;
 const FEW = 3;
+/** The sessions of an application share a row, so a page can have many. */
+const SESSIONS_SHOWN = 1000;
 
 /** Collects the distinct values of a column across sessions. */
 const distinct = (sessions, list, nameOf) => [...new Map(sessions.flatMap(s => s[list] ?? []).map(one => [nameOf(one), one])).values()];
@@ -56,25 +59,27 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
 
 export function SessionsPage() {
   useTitle(t('nav.sessions'));
-  const { answer, error, refresh } = usePolled(api.clients, POLL_S);
+  const list = usePolled(api.clients, POLL_S);
+  const { answer, refresh } = list;
   const [ending, setEnding] = useState(/** @type {any} */ (null));
   const [reason, setReason] = useState('');
   /** Expanded applications. */
   const [open, setOpen] = useState(/** @type {string[]} */ ([]));
   const mayEnd = usePermission('administer', 'server').allowed;
-  if (!answer) return html`<${PagePlaceholder} title=${t('nav.sessions')} error=${error} />`;
   const signIn = me.value?.signInRequired;
   const filter = route.value.query.get('filter') ?? '';
   const locksOf = s => [...(s.holds ?? []), ...(s.waits ?? [])].map(lock => lock.name);
-  const shown = answer.sessions.filter(s => matches(filter, s.id, s.application, s.owner, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
+  const shown = (answer?.sessions ?? []).filter(s => matches(filter, s.id, s.application, s.owner, s.address ?? '', s.user ?? '', ...locksOf(s), ...(s.reads ?? []), ...s.ephemerals));
+  const page = usePage(shown.toSorted((a, b) => (a.application ?? '').localeCompare(b.application ?? '')), [filter], SESSIONS_SHOWN);
+  if (!answer) return html`<${PagePlaceholder} title=${t('nav.sessions')} ...${list} />`;
   const nodes = shown.some(s => nodesOf(s).length > 0);
   const columns = ['application', 'connected', ...(signIn ? ['user'] : []), 'holds', 'waits', 'reads', ...(nodes ? ['ephemerals'] : []), 'timeout'];
   const flip = name => setOpen(open.includes(name) ? open.filter(one => one !== name) : [...open, name]);
   const confirmEnd = s => { setReason(''); setEnding(s); };
   const row = (s, part = false) => html`<${Row} key=${s.id} session=${s} signIn=${signIn} nodes=${nodes} part=${part} onEnd=${mayEnd && confirmEnd} />`;
   /** Filtered results are not grouped, so that matches are visible. */
-  const rows = () => [...new Set(shown.map(s => s.application))].sort().map(name => {
-    const all = shown.filter(s => s.application === name);
+  const rows = () => [...new Set(page.rows.map(s => s.application))].map(name => {
+    const all = page.rows.filter(s => s.application === name);
     if (filter || !name || all.length === 1) return all.map(s => row(s));
     return html`<${Application} key=${name} name=${name} sessions=${all} signIn=${signIn} nodes=${nodes} open=${open.includes(name)} onFlip=${() => flip(name)} />
       ${open.includes(name) && all.map(s => row(s, true))}`;
@@ -87,7 +92,6 @@ export function SessionsPage() {
     <div class="heading"><h1>${t('nav.sessions')} <span class="quiet">${formatNumber(answer.total)}</span></h1>
       <input type="search" size="32" placeholder=${t('sessions.filter')} aria-label=${t('sessions.filter')} value=${filter}
         onInput=${e => setQuery({ filter: e.target.value }, true)} /></div>
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <${ServiceList} filter=${filter} />
     <section class="panel scroll" tabindex="0" aria-label=${t('nav.sessions')}>
       ${answer.sessions.length === 0 && html`<p class="empty">${t('sessions.none')}</p>`}
@@ -96,7 +100,7 @@ export function SessionsPage() {
         <thead><tr>${columns.map(x => html`<th scope="col">${t(`sessions.${x}`)}</th>`)}<th scope="col"><span class="unseen">${t('locks.actions')}</span></th></tr></thead>
         <tbody>${rows()}</tbody>
       </table>`}
-      ${answer.sessions.length < answer.total && html`<p class="quiet">${t('locks.cut', { shown: formatNumber(answer.sessions.length), total: formatNumber(answer.total) })}</p>`}
+      <${Pager} ...${page} />
     </section>
     ${ending && html`<${ConfirmDialog} danger title=${t('sessions.end.title', { name: instanceLabel(undefined, ending) })} text=${t('sessions.end.text')} go=${t('sessions.end')}
       act=${end} onClose=${() => setEnding(null)} onDone=${() => { setEnding(null); refresh(); }}>

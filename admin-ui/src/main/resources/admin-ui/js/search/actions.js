@@ -59,8 +59,8 @@ const BY_NAME = {
     return ready.map(([ns, key]) => /** @type {[Hit, string, string]} */ ([
       { icon: 'publish', text: t('do.draft', { name: `${ns}/${key}` }), more: '', act: where(link('config', ns), { tab: 'drafts', draft: key }) }, 'write', keyTarget(ns, key)])).filter(([hit]) => fits(hit.text));
   },
-  async lock(fits) {
-    const { locks } = await api.locks('waiting', 1000, 1);
+  async lock(fits, words, signal) {
+    const { locks } = await api.findLocks(null, 'waiting', 1, { signal });
     return locks.filter(lock => lock.held).map(lock => /** @type {[Hit, string, string]} */ ([
       { icon: 'locks', text: t('do.lock', { name: lock.name }), more: '', act: where(link('locks', lock.path), { take: 1 }) }, 'administer', `path:${lock.path}`])).filter(([hit]) => fits(hit.text));
   },

@@ -34,13 +34,12 @@ const keys = async (words, wanted, signal) => (await api.search(words, wanted, s
 const namespaces = async words => (await api.namespaces()).namespaces.filter(one => matchesAllWords(words, one.name, one.description))
   .map(one => ({ icon: 'config', text: one.name, more: one.description ?? '', href: link('config', one.name) }));
 
-const activeLocks = async words => (await api.findLocks(parseFencingToken(words), 'waiting', 1000, 20)).locks
-  .filter(lock => [...lock.holders, ...lock.queue].some(entry => entry.token === parseFencingToken(words))
-    || matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session])));
-
-async function locks(words) {
-  const active = await activeLocks(words);
-  const free = await findFreeLocks(words, active).catch(() => []); // a failure of the history must not hide the active locks
+async function locks(words, wanted, signal, onError) {
+  const token = parseFencingToken(words);
+  const isFound = lock => [...lock.holders, ...lock.queue].some(entry => entry.token === token)
+    || matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session]));
+  const active = (await api.findLocks(token, 'waiting', 20, { signal, enough: all => all.filter(isFound).length >= wanted })).locks.filter(isFound);
+  const free = await findFreeLocks(words, active).catch(onError); // a failure of the history must not hide the active locks
   return [
     ...active.map(lock => ({ icon: 'locks', text: lock.name, more: lock.holders[0]?.owner || '', href: link('locks', lock.path) })),
     ...free.map(one => ({ ...one, icon: 'locks', more: t('locks.free.hit') })),
@@ -79,19 +78,16 @@ export async function searchAll(words, page, signal, onResults) {
   const all = new Map(SOURCES.map(([name]) => [name, []]));
   let more = false;
   let error;
+  const onError = e => { if (e.status !== 403) error ??= e; return []; };
   const groups = () => [...all].filter(([, hits]) => hits.length).map(([name, hits]) => ({ name, hits }))
     .sort((a, b) => Number(isMeant(words, b)) - Number(isMeant(words, a)));
   const report = done => signal.aborted || onResults({ groups: groups(), more, done, error });
   await Promise.all(SOURCES.filter(([name]) => words || name === 'actions').map(async ([name, look]) => {
     const size = name === 'keys' ? KEYS : EACH;
     const end = (page + 1) * size;
-    try {
-      const hits = await look(words, end + 1, signal);
-      all.set(name, hits.slice(end - size, end));
-      more ||= hits.length > end;
-    } catch (e) {
-      if (e.status !== 403) error ??= e;
-    }
+    const hits = await Promise.resolve(look(words, end + 1, signal, onError)).catch(onError);
+    all.set(name, hits.slice(end - size, end));
+    more ||= hits.length > end;
     report(false);
   }));
   if (words && !error && !groups().length) all.set('locks', [{ ...historyLink(words), icon: 'locks', more: '', guess: true }]);

@@ -126,7 +126,7 @@ class CliTest {
         assertThat(CliRun.of("locks", "--force-release", "--reason", "x").exitCode())
                 .isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("locks", "--election").exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(CliRun.of("locks", "--limit", "1001").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(CliRun.of("locks", "stock", "--limit", "1001").exitCode()).isEqualTo(ExitCode.USAGE);
         for (String api : List.of("ftp://x", "https:/x:8080")) {
             assertThat(CliRun.of("get", "a/b", "--api", api).err()).contains("invalid HTTP API URL");
         }

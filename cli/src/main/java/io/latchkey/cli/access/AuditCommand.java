@@ -68,6 +68,9 @@ public final class AuditCommand extends AdminCommand {
             description = "Maximum number of records, 1 to 10000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
+    @Option(names = "--before", paramLabel = "N", description = "List only records with a number below N.")
+    private @Nullable Long before;
+
     @Override
     protected CommandResult execute() throws InterruptedException {
         if (limit < 1 || limit > LIMIT_MAX) {
@@ -77,6 +80,7 @@ public final class AuditCommand extends AdminCommand {
                 + (since == null ? "" : "&since=" + parseTimeMs(since, false))
                 + (until == null ? "" : "&until=" + parseTimeMs(until, true))
                 + with("who", principal)
+                + (before == null ? "" : "&before=" + before)
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
         JsonNode answer = queryNode("/access/audit" + query);
@@ -89,11 +93,11 @@ public final class AuditCommand extends AdminCommand {
                 .with("RESULT", AuditCommand::result)
                 .with("CLIENT", AuditCommand::channel);
         CommandResult records = new CommandResult(answer, table.rows(answer.path("records")));
-        int found = answer.path("records").size();
-        if (asJson() || (found > 0 && found < limit)) {
+        if (answer.has("next")) {
+            return records.withNote("older records exist; raise --limit, or list them with --before "
+                    + answer.path("next").asText());
+        } else if (asJson() || !answer.path("records").isEmpty()) {
             return records;
-        } else if (found == limit) {
-            return records.withNote("older records may exist; raise --limit to see them");
         }
         return records.withNote(
                 action == null || AuditRecord.ACTIONS.contains(action)

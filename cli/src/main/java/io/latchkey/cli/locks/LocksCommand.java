@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey locks -o json | jq -r '.locks[] | select(.waiting > 10) | .name'"
         })
 public final class LocksCommand extends ApiCommand {
+    private static final int PAGE_MAX = 1_000;
     private static final long PAUSE_MILLIS = 1_000;
 
     private static final String HISTORY = "history";
@@ -83,8 +84,8 @@ public final class LocksCommand extends ApiCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Maximum number of locks or queue entries to show, from 1 to 1000, or of past holds, up to"
-                    + " 100000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of locks or past holds to show, up to 100000, or of queue entries, up to"
+                    + " 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
     @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
@@ -127,7 +128,7 @@ public final class LocksCommand extends ApiCommand {
         if (election && name == null) {
             throw usageError("--election requires NAME");
         }
-        int limitMax = history ? 100_000 : 1_000;
+        int limitMax = history || name == null ? 100_000 : PAGE_MAX;
         if (limit < 1 || limit > limitMax) {
             throw usageError("--limit must be between 1 and " + limitMax + ", but is " + limit);
         }
@@ -151,7 +152,7 @@ public final class LocksCommand extends ApiCommand {
         }
         String address = address(limit);
         if (!watch) {
-            print(client().get(address));
+            print(read(address));
             return HISTORY.equals(name) && !asJson()
                     ? CommandResult.NONE.withNote(
                             "this is the lock named 'history'; to list past holds, add a lock NAME, --since 1h or --lost")
@@ -186,7 +187,7 @@ public final class LocksCommand extends ApiCommand {
     }
 
     private CommandResult forceRelease() throws InterruptedException {
-        JsonNode answer = client().get(address(1_000)); // --limit must not hide a holder.
+        JsonNode answer = client().get(address(PAGE_MAX)); // --limit must not hide a holder.
         JsonNode locks = answer.path("locks");
         if (locks.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, describeEmpty(answer));
@@ -237,10 +238,14 @@ public final class LocksCommand extends ApiCommand {
         return answer.path("layout").asText().equals("LEADER_LATCH");
     }
 
+    private JsonNode read(String address) throws InterruptedException {
+        return name == null ? client().getUpTo(limit, address, "locks") : client().get(address);
+    }
+
     private String address(int max) {
         String wanted = name;
         if (wanted == null) {
-            return "/locks?places=1&order=" + order + "&limit=" + max;
+            return "/locks?places=1&order=" + order + "&limit=" + Math.min(max, PAGE_MAX);
         }
         return "/locks?path=" + KeyName.encode(path(wanted, election)) + "&places=" + max;
     }
@@ -372,7 +377,7 @@ public final class LocksCommand extends ApiCommand {
 
     /** Shows the locks, and again whenever a server reports a change. Runs until the thread ends. */
     private CommandResult watchLocks(String address) throws InterruptedException {
-        shown = client().get(address);
+        shown = read(address);
         again(shown);
         // Servers send events only for lock queues, and a znode path may hold another recipe.
         while (name != null && name.startsWith("/")) {
@@ -395,7 +400,7 @@ public final class LocksCommand extends ApiCommand {
     /** Shows the locks if they have changed. Returns false if no server can respond. */
     private boolean refresh(String address) {
         try {
-            JsonNode answer = client().awaitingNewToken(ApiClient.TOKEN_WAIT, () -> client().get(address));
+            JsonNode answer = client().awaitingNewToken(ApiClient.TOKEN_WAIT, () -> read(address));
             if (unavailable
                     || !answer.path("locks").equals(shown.path("locks"))
                     || !answer.path("layout").equals(shown.path("layout"))) {

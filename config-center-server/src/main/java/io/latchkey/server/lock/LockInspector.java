@@ -4,6 +4,7 @@ import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.PauseEntry;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.zab.tree.AccessRules;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
@@ -47,8 +48,13 @@ public final class LockInspector {
      * @param queues the first queues in the requested order
      * @param total the number of queues in use
      * @param complete false if not all queues were examined, so that others might rank higher
+     * @param next the position of the last queue, or null if no more follow
      */
-    public record QueueListing(List<LockQueue> queues, int total, boolean complete) {}
+    public record QueueListing(
+            List<LockQueue> queues,
+            int total,
+            boolean complete,
+            @Nullable Cursor next) {}
 
     /** A lock in use, before its entries are read. */
     private record Candidate(String path, @Nullable SemaphoreLayout semaphore) {
@@ -72,11 +78,12 @@ public final class LockInspector {
         }
     }
 
-    private record Ranked(Candidate lock, long rank) {}
+    private record Ranked(Candidate lock, Cursor position) {}
 
     /**
      * Lists the locks in use.
      *
+     * @param after the position after which the page starts
      * @param queuesMax the maximum number of queues, at least 1
      * @param entriesMax the maximum number of holders, and of waiters, per queue
      * @param seen tests whether the caller may see a queue; hidden queues are not counted
@@ -85,16 +92,16 @@ public final class LockInspector {
     public static QueueListing list(
             DataTree tree,
             SortOrder order,
+            @Nullable Cursor after,
             int queuesMax,
             int entriesMax,
             Predicate<String> seen,
             ToLongBiFunction<String, ZNode> heldSinceMs) {
-        Comparator<Ranked> comparator = Comparator.comparingLong(Ranked::rank)
-                .thenComparing(ranked -> kind(ranked.lock().path()))
-                .thenComparing(ranked -> ranked.lock().path());
+        Comparator<Ranked> comparator = Comparator.comparing(Ranked::position);
         PriorityQueue<Ranked> first = new PriorityQueue<>(comparator.reversed());
         List<Candidate> candidates = candidates(tree);
         int total = Math.max(0, tree.queuePaths().size() - EXAMINED_MAX);
+        boolean more = false;
         for (Candidate lock : candidates) {
             if (!seen.test(lock.path())) {
                 continue;
@@ -110,9 +117,15 @@ public final class LockInspector {
                             : heldSinceMs.applyAsLong(holder, Objects.requireNonNull(tree.node(holder)));
                 }
             };
-            first.add(new Ranked(lock, rank));
+            // A lock and a semaphore can have the same path.
+            String name = kind(lock.path()).ordinal() + lock.path() + (lock.semaphore() == null ? "" : " semaphore");
+            Cursor position = new Cursor(rank, name);
+            if (position.follows(after)) {
+                first.add(new Ranked(lock, position));
+            }
             if (first.size() > queuesMax) {
                 first.poll();
+                more = true;
             }
         }
         List<LockQueue> queues = first.stream()
@@ -120,7 +133,7 @@ public final class LockInspector {
                 .map(ranked -> ranked.lock().describe(tree, entriesMax))
                 .toList();
         boolean complete = Math.max(tree.queuePaths().size(), tree.leasePaths().size()) <= EXAMINED_MAX;
-        return new QueueListing(queues, total, complete);
+        return new QueueListing(queues, total, complete, more ? first.element().position() : null);
     }
 
     private static List<Candidate> candidates(DataTree tree) {

@@ -4,6 +4,7 @@ import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.AuthenticatedServerTestBase;
+import io.latchkey.server.http.Paging;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -60,6 +61,8 @@ class LockAuditTest extends AuthenticatedServerTestBase {
 
         assertThat(details("session%20" + hold.getString("session"), admin)).containsExactly("it hangs");
         assertThat(details("lock", admin)).contains(described(hold) + ": it hangs");
+        Paging.assertPagesMakeUpList(
+                query -> get(API + "access/audit?" + query, admin), "before", "records", Paging.by("number"));
     }
 
     @Test

@@ -18,7 +18,8 @@ class LockInspectorTest {
     }
 
     private List<LockQueue> queues() {
-        return LockInspector.list(leader.tree(), SortOrder.NAME, 100, 100, path -> true, (entry, node) -> node.ctime())
+        return LockInspector.list(
+                        leader.tree(), SortOrder.NAME, null, 100, 100, path -> true, (entry, node) -> node.ctime())
                 .queues();
     }
 
@@ -35,8 +36,8 @@ class LockInspectorTest {
     @Test
     void an_empty_tree_has_no_locks() {
         assertThat(LockInspector.list(
-                        DataTree.empty(), SortOrder.NAME, 10, 10, path -> true, (entry, node) -> node.ctime()))
-                .isEqualTo(new LockInspector.QueueListing(List.of(), 0, true));
+                        DataTree.empty(), SortOrder.NAME, null, 10, 10, path -> true, (entry, node) -> node.ctime()))
+                .isEqualTo(new LockInspector.QueueListing(List.of(), 0, true, null));
         assertThat(LockInspector.at(DataTree.empty(), "/locks/a", 10)).isNull();
     }
 
@@ -115,12 +116,12 @@ class LockInspectorTest {
                 node("/locks/l" + i + "/x-lock-000000000" + j);
             }
         }
-        LockInspector.QueueListing byName =
-                LockInspector.list(leader.tree(), SortOrder.NAME, 3, 2, path -> true, (entry, node) -> node.ctime());
+        LockInspector.QueueListing byName = LockInspector.list(
+                leader.tree(), SortOrder.NAME, null, 3, 2, path -> true, (entry, node) -> node.ctime());
         assertThat(byName.total()).isEqualTo(5);
         assertThat(byName.queues()).extracting(LockQueue::name).containsExactly("l0", "l1", "l2");
-        LockInspector.QueueListing byWaiting =
-                LockInspector.list(leader.tree(), SortOrder.WAITING, 2, 2, path -> true, (entry, node) -> node.ctime());
+        LockInspector.QueueListing byWaiting = LockInspector.list(
+                leader.tree(), SortOrder.WAITING, null, 2, 2, path -> true, (entry, node) -> node.ctime());
         assertThat(byWaiting.queues()).extracting(LockQueue::name).containsExactly("l4", "l3");
         assertThat(byWaiting.queues().get(0).queue()).hasSize(2);
         assertThat(byWaiting.queues().get(0).waiting()).isEqualTo(4);

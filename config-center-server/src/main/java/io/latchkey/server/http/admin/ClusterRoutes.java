@@ -4,12 +4,12 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.Cursor;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpUsage;
@@ -139,7 +139,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
 
     private void listSessions(ApiRequest request) {
         int limit = request.query("limit", SESSIONS_MAX, 1, SESSIONS_MAX);
-        Cursor after = Cursor.of(request);
+        Cursor after = request.after();
         Function<Session, Cursor> position = session -> new Cursor(session.id(), "");
         loop.readInBackground(request, tree -> {
             Map<Long, ClientConnection> connected = new HashMap<>();

@@ -6,6 +6,7 @@ import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.DeniedWriteAuditor;
 import io.latchkey.server.audit.TokenNames;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.release.Release;
@@ -18,6 +19,7 @@ import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedRelease;
 import io.latchkey.server.lock.ForcedReleases;
@@ -38,6 +40,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +54,10 @@ public final class TimelineRoutes {
     private static final int AUDIT_MAX = 10_000;
     private static final String TIME = "timeMs";
     private static final String A_TIME = "a Unix time in milliseconds";
+    /** Positions are costly to build, so they only break ties. */
+    private static final Comparator<JsonObject> NEWEST_FIRST = Comparator.comparingLong(
+                    (JsonObject event) -> -event.getLong(TIME))
+            .thenComparing(TimelineRoutes::position);
 
     private final HttpLoopContext loop;
     private final ClusterHistory history;
@@ -61,7 +69,13 @@ public final class TimelineRoutes {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read("/api/v1/cluster/timeline", RequiredPermission.SIGNED_IN, this::timeline, "limit"),
+                Endpoint.read(
+                        "/api/v1/cluster/timeline",
+                        RequiredPermission.SIGNED_IN,
+                        this::timeline,
+                        "limit",
+                        "after",
+                        "until"),
                 Endpoint.of(
                         GET, "/api/v1/cluster/figures", RequiredPermission.cluster(Action.READ), this::recentMetrics),
                 Endpoint.of(
@@ -75,54 +89,84 @@ public final class TimelineRoutes {
                                 "action",
                                 "target",
                                 ApiRequest.KEY,
+                                "before",
                                 "limit")
                         .forAdministrators());
     }
 
     private void timeline(ApiRequest request) {
         int limit = request.query("limit", EVENTS, 1, EVENTS_MAX);
+        Window window = new Window(request.query("until", Long.MAX_VALUE, A_TIME), request.after(), limit + 1);
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {
             List<JsonObject> events = new ArrayList<>();
             JsonObject response = new JsonObject();
             if (caller.isAllowed(Action.READ, Resource.ENSEMBLE)) {
                 List<ClusterEvents.ReportedEvent> servers = history.events().newest();
-                servers.stream().limit(limit).forEach(notified -> events.add(json(notified)));
+                window.of(servers.stream().map(TimelineRoutes::json)).forEach(events::add);
                 if (!servers.isEmpty()) {
                     response.put("serversSinceMs", servers.getLast().event().timeMs());
                 }
             }
-            ForcedReleases.newest(tree, limit).stream()
-                    .filter(done -> caller.isAllowed(
-                            Action.READ, Resource.path(done.what().order().path())))
-                    .forEach(done -> events.add(json(done)));
-            new ConfigTree(tree)
-                    .namespaces().stream()
-                            .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
-                            .sorted(Comparator.comparingLong((String name) ->
-                                            ReleaseStore.of(tree, name).newestMs())
-                                    .reversed())
-                            .limit(limit)
-                            .flatMap(name -> releases(caller, tree, name, limit))
-                            .forEach(event -> add(events, event, limit));
-            grayEvents(caller, tree, limit).forEach(event -> add(events, event, limit));
-            retainNewest(events, limit);
-            return ApiResponse.ok(response.put("events", ApiJson.array(events, event -> event)));
+            window.of(ForcedReleases.newest(tree, ForcedReleases.RETAINED_MAX).stream()
+                            .filter(done -> caller.isAllowed(
+                                    Action.READ,
+                                    Resource.path(done.what().order().path())))
+                            .map(TimelineRoutes::json))
+                    .forEach(events::add);
+            Stream.concat(
+                            namespaces(
+                                            caller,
+                                            tree,
+                                            window,
+                                            name -> ReleaseStore.of(tree, name).newestMs())
+                                    .flatMap(name -> window.of(releases(caller, tree, name))),
+                            namespaces(caller, tree, window, name -> new GrayHistory(tree, name).newestMs())
+                                    .flatMap(name -> window.of(grayEvents(caller, tree, name))))
+                    .forEach(event -> add(events, event, window.size()));
+            events.sort(NEWEST_FIRST);
+            return ApiResponse.ok(response.mergeIn(
+                    JsonPage.of("events", events.stream(), limit, TimelineRoutes::position, event -> event)));
         });
+    }
+
+    /** The part of each source of events that a page may need. */
+    private record Window(long untilMs, @Nullable Cursor after, int size) {
+        Stream<JsonObject> of(Stream<JsonObject> newestFirst) {
+            return newestFirst
+                    .filter(event ->
+                            event.getLong(TIME) <= untilMs && position(event).follows(after))
+                    .limit(size);
+        }
+    }
+
+    /** Events of the same millisecond are ordered by their subject, and a namespace's releases by number. */
+    private static Cursor position(JsonObject event) {
+        String subject = Stream.of("kind", "namespace", "server", "path", "session")
+                .map(field -> event.getString(field, ""))
+                .collect(Collectors.joining(" "));
+        long sequence = Long.parseLong(event.getString("zxid", event.getString("number", "0")));
+        return new Cursor(-event.getLong(TIME), subject + " " + (Long.MAX_VALUE - sequence));
+    }
+
+    /** The newest events can come only from the namespaces that have changed last. */
+    private static Stream<String> namespaces(
+            AuthenticatedCaller caller, DataTree tree, Window window, ToLongFunction<String> newestMs) {
+        boolean newest = window.after() == null && window.untilMs() == Long.MAX_VALUE;
+        return new ConfigTree(tree)
+                .namespaces().stream()
+                        .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
+                        .sorted(Comparator.comparingLong(newestMs).reversed().thenComparing(Comparator.naturalOrder()))
+                        .limit(newest ? window.size() : Long.MAX_VALUE);
     }
 
     /** Each namespace can contribute as many events as the response may have. */
     private static void add(List<JsonObject> events, JsonObject event, int limit) {
         events.add(event);
         if (events.size() > 2 * limit) {
-            retainNewest(events, limit);
+            events.sort(NEWEST_FIRST);
+            events.subList(limit, events.size()).clear();
         }
-    }
-
-    private static void retainNewest(List<JsonObject> events, int limit) {
-        events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
-                .reversed());
-        events.subList(Math.min(limit, events.size()), events.size()).clear();
     }
 
     private static JsonObject json(ClusterEvents.ReportedEvent notified) {
@@ -149,11 +193,10 @@ public final class TimelineRoutes {
     }
 
     /** Lists releases with a few key names that the caller may read. Releases without any are omitted. */
-    private static Stream<JsonObject> releases(AuthenticatedCaller caller, DataTree tree, String namespace, int limit) {
+    private static Stream<JsonObject> releases(AuthenticatedCaller caller, DataTree tree, String namespace) {
         ReleaseStore releases = ReleaseStore.of(tree, namespace);
         return releases.before(releases.newest() + 1)
                 .filter(release -> !readable(caller, namespace, release).isEmpty())
-                .limit(limit)
                 .map(release -> {
                     List<String> keys = readable(caller, namespace, release);
                     return new JsonObject()
@@ -171,17 +214,10 @@ public final class TimelineRoutes {
                 });
     }
 
-    private static Stream<JsonObject> grayEvents(AuthenticatedCaller caller, DataTree tree, int limit) {
-        return new ConfigTree(tree)
-                .namespaces().stream()
-                        .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
-                        .sorted(Comparator.comparingLong((String name) -> new GrayHistory(tree, name).newestMs())
-                                .reversed())
-                        .limit(limit)
-                        .flatMap(name -> new GrayHistoryJson(tree, name, caller)
-                                .events(0, Long.MAX_VALUE)
-                                .limit(limit))
-                        .map(event -> event.put("kind", "gray"));
+    private static Stream<JsonObject> grayEvents(AuthenticatedCaller caller, DataTree tree, String namespace) {
+        return new GrayHistoryJson(tree, namespace, caller)
+                .events(0, Long.MAX_VALUE)
+                .map(event -> event.put("kind", "gray"));
     }
 
     private static List<String> readable(AuthenticatedCaller caller, String namespace, Release release) {
@@ -204,6 +240,7 @@ public final class TimelineRoutes {
 
     private void audit(ApiRequest request) {
         int limit = request.query("limit", AUDIT, 1, AUDIT_MAX);
+        long before = request.query("before", Long.MAX_VALUE, "the number of a record");
         long sinceMs = request.query("since", 0L, A_TIME);
         long untilMs = request.query("until", Long.MAX_VALUE, A_TIME);
         String principal = request.query("who");
@@ -212,22 +249,25 @@ public final class TimelineRoutes {
         String key = request.query(ApiRequest.KEY);
         loop.readInBackground(request, WorkerPool.AUDIT, tree -> {
             TokenNames tokens = new TokenNames(tree, AccessStore.read(tree));
-            JsonArray records = ApiJson.array(
-                    AuditTrail.newest(
-                            tree,
-                            record -> record.timeMs() >= sinceMs
-                                    && record.timeMs() <= untilMs
-                                    && (principal == null
-                                            || Identity.canonicalId(record.principal())
-                                                    .equals(Identity.canonicalId(principal))
-                                            || tokens.isActor(principal, record))
-                                    && (action == null || record.action().equals(action))
-                                    && (target == null || record.isAbout(target))
-                                    && (key == null || record.concernsKey(key))
-                                    && visibleRecord(request.caller(), record) != null,
-                            limit),
-                    record -> visibleJson(request.caller(), tokens.complete(record)));
-            return ApiResponse.ok(new JsonObject().put("records", records));
+            List<AuditRecord> records = AuditTrail.newest(
+                    tree,
+                    record -> record.number() < before
+                            && record.timeMs() >= sinceMs
+                            && record.timeMs() <= untilMs
+                            && (principal == null
+                                    || Identity.canonicalId(record.principal()).equals(Identity.canonicalId(principal))
+                                    || tokens.isActor(principal, record))
+                            && (action == null || record.action().equals(action))
+                            && (target == null || record.isAbout(target))
+                            && (key == null || record.concernsKey(key))
+                            && visibleRecord(request.caller(), record) != null,
+                    limit + 1);
+            return ApiResponse.ok(JsonPage.of(
+                    "records",
+                    records.stream(),
+                    limit,
+                    AuditRecord::number,
+                    record -> visibleJson(request.caller(), tokens.complete(record))));
         });
     }
 

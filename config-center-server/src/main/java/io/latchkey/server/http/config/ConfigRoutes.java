@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.server.change.ConfigWriter;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
@@ -28,7 +29,6 @@ import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
-import io.latchkey.server.http.support.Cursor;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -243,7 +243,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void listDeleted(ApiRequest request) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, DELETED_KEYS_MAX);
-        Cursor after = Cursor.of(request);
+        Cursor after = request.after();
         Function<KeyChange, Cursor> position =
                 gone -> new Cursor(-gone.revision().zxid(), gone.key().key());
         loop.readInBackground(request, tree -> {

@@ -39,11 +39,12 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
 
     private void list(ApiRequest request) {
         int limit = request.query(LIMIT, LIMIT_DEFAULT, 1, ForcedReleases.RETAINED_MAX);
-        loop.read(request, tree -> {
+        loop.readInBackground(request, tree -> {
             JsonArray array = ApiJson.array(
-                    ForcedReleases.newest(tree, limit).stream()
+                    ForcedReleases.newest(tree, ForcedReleases.RETAINED_MAX).stream()
                             .filter(done ->
-                                    request.caller().canRead(done.what().order().path())),
+                                    request.caller().canRead(done.what().order().path()))
+                            .limit(limit),
                     done -> json(done));
             return ApiResponse.ok(new JsonObject().put("forcedReleases", array));
         });

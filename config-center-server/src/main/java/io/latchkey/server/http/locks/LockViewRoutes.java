@@ -3,6 +3,7 @@ package io.latchkey.server.http.locks;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -27,6 +28,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints that show the holders and waiters of locks. */
 public record LockViewRoutes(HttpLoopContext loop) {
@@ -54,6 +56,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                         PATH,
                         ORDER,
                         LIMIT,
+                        "after",
                         PLACES,
                         TOKEN),
                 Endpoint.of(GET, "/api/v1/locks/deadlocks", RequiredPermission.locks(Action.READ), this::deadlocks));
@@ -63,6 +66,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
         String path = request.query(PATH);
         SortOrder order = order(request);
         int limit = request.query(LIMIT, LOCKS, 1, LOCKS_MAX);
+        Cursor after = request.after();
         int entriesMax = request.query(PLACES, ENTRIES_EACH, 1, ENTRIES_MAX);
         if (path == null && (long) limit * entriesMax > ENTRIES_ALL_MAX) {
             throw ProblemException.badRequest(
@@ -80,7 +84,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 request,
                 tree -> ApiResponse.ok(
                         path == null
-                                ? all(request.caller(), tree, order, limit, entriesMax, token)
+                                ? all(request.caller(), tree, order, after, limit, entriesMax, token)
                                 : singleLock(tree, path, entriesMax)));
     }
 
@@ -102,17 +106,25 @@ public record LockViewRoutes(HttpLoopContext loop) {
     }
 
     private JsonObject all(
-            AuthenticatedCaller caller, DataTree tree, SortOrder order, int limit, int entriesMax, long token) {
+            AuthenticatedCaller caller,
+            DataTree tree,
+            SortOrder order,
+            @Nullable Cursor after,
+            int limit,
+            int entriesMax,
+            long token) {
         LockInspector.QueueListing found = LockInspector.list(
                 tree,
                 order,
+                after,
                 limit,
                 entriesMax,
                 path -> (token == ANY_TOKEN || LockInspector.hasToken(tree, path, token))
                         && caller.isAllowed(Action.READ, Resource.path(path)),
                 (entry, node) -> Objects.requireNonNullElse(
                         loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
-        return respond(tree, found.queues(), found.total(), found.complete());
+        JsonObject json = respond(tree, found.queues(), found.total(), found.complete());
+        return found.next() == null ? json : json.put("next", found.next().toString());
     }
 
     /** Returns the lock or election at a path, and the layout, which distinguishes a free lock from an unknown recipe. */

@@ -3,6 +3,7 @@ package io.latchkey.server.http.support;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.Cursor;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.write.WriteCondition;
@@ -228,6 +229,17 @@ public final class ApiRequest {
             return text == null ? otherwise : Long.parseLong(text);
         } catch (NumberFormatException e) {
             throw ProblemException.badRequest("query parameter " + name + " must be " + is + ", but is '" + text + "'");
+        }
+    }
+
+    /** Returns the position after which a page starts, or null for the first page. */
+    public @Nullable Cursor after() {
+        String text = query("after");
+        try {
+            return text == null || text.isEmpty() ? null : Cursor.parse(text);
+        } catch (NumberFormatException e) {
+            throw ProblemException.badRequest(
+                    "query parameter after must be the \"next\" value of the previous page, but is '" + text + "'");
         }
     }
 

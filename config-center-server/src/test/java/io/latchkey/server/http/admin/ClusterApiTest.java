@@ -164,6 +164,15 @@ class ClusterApiTest {
         assertThat(server.get("/api/v1/locks?order=age").statusCode()).isEqualTo(400);
         assertThat(server.get("/api/v1/locks?limit=1000&places=1000").statusCode())
                 .isEqualTo(400);
+        container("/locks/paged");
+        queueUp(BOB, "/locks/paged");
+        for (String order : List.of("name", "waiting", "held")) {
+            Paging.assertPagesMakeUpList(
+                    query -> server.get("/api/v1/locks?order=" + order + "&" + query),
+                    "after",
+                    "locks",
+                    Paging.by("path"));
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.HttpTestServer;
+import io.latchkey.server.http.Paging;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.AfterAll;
@@ -43,6 +44,8 @@ class TimelineTest {
         assertThat(events(2)).hasSize(2);
         assertThat(events(100).stream().map(event -> ((JsonObject) event).getString("namespace")))
                 .contains("shop", "orders");
+        String until = "/api/v1/cluster/timeline?until=" + newest.getLong("timeMs") + "&";
+        Paging.assertPagesMakeUpList(query -> server.get(until + query), "after", "events", event -> event);
     }
 
     @Test

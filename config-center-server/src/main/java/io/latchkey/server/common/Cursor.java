@@ -1,4 +1,4 @@
-package io.latchkey.server.http.support;
+package io.latchkey.server.common;
 
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -8,24 +8,13 @@ import org.jspecify.annotations.Nullable;
  * added or removed.
  */
 public record Cursor(long rank, String name) implements Comparable<Cursor> {
-    public static final String AFTER = "after";
-
     private static final Comparator<Cursor> ORDER =
             Comparator.comparingLong(Cursor::rank).thenComparing(Cursor::name);
 
-    /** Returns the position after which a page starts, or null for the first page. */
-    public static @Nullable Cursor of(ApiRequest request) {
-        String text = request.query(AFTER);
-        if (text == null || text.isEmpty()) {
-            return null;
-        }
+    /** @throws NumberFormatException if the text did not come from {@link #toString} */
+    public static Cursor parse(String text) {
         String[] parts = text.split(":", 2);
-        try {
-            return new Cursor(Long.parseLong(parts[0]), parts.length > 1 ? parts[1] : "");
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest(
-                    "query parameter after must be the \"next\" value of the previous page, but is '" + text + "'");
-        }
+        return new Cursor(Long.parseLong(parts[0]), parts.length > 1 ? parts[1] : "");
     }
 
     public boolean follows(@Nullable Cursor other) {
