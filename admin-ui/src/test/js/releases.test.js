@@ -27,6 +27,12 @@ test('an audience without a restriction is blank', () => {
 test('attributes each line to a version', () => {
   const lines = blame([{ version: 1, text: 'a\nb\nc\n' }, { version: 2, text: 'a\nB\nc\n' }, { version: 4, text: 'new\na\nB\n' }]);
   assert.deepEqual(lines.map(one => `${one.version}${one.line}`), ['4new\n', '1a\n', '2B\n']);
+  assert.ok(lines.every(one => !one.orEarlier));
+});
+
+test('names no author for a line that may predate the oldest loaded version', () => {
+  const lines = blame([{ version: 7, text: 'a\n' }, { version: 8, text: 'a\nb\n' }]);
+  assert.deepEqual(lines.map(one => one.orEarlier), [true, false]);
 });
 
 test('finds the version that an instance has from its zxid', () => {

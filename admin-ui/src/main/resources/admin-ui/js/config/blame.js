@@ -11,12 +11,12 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { LINE_END } from '../logic/lines.js';
 import { maskSecrets } from '../logic/secrets.js';
 
-/** Maximum number of versions to load. Older lines are attributed to the oldest loaded version. */
+/** Maximum number of versions to load. */
 const READ_MAX = 50;
 
 /** @param revisions newest first; the lines of the newest are shown */
 export function Blame({ ns, name, revisions }) {
-  const [attributed, setAttributed] = useState(/** @type {{version: number, line: string}[]|null} */ (null));
+  const [attributed, setAttributed] = useState(/** @type {ReturnType<typeof blame>|null} */ (null));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   const [revealed, reveal] = useReveal(name);
   useEffect(() => {
@@ -39,10 +39,10 @@ export function Blame({ ns, name, revisions }) {
   const text = attributed.map(({ line }) => line).join('');
   const [masked] = maskSecrets(name, [text]);
   const lines = (revealed ? text : masked).split(LINE_END);
-  return html`${masked !== text && html`<p>${reveal}</p>`}<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version }, i) => {
+  return html`${masked !== text && html`<p>${reveal}</p>`}<div class="blame" tabindex="0" role="group" aria-label=${t('history.lines')}><table><tbody>${attributed.map(({ version, orEarlier }, i) => {
     const first = i === 0 || attributed[i - 1].version !== version;
-    const revision = by.get(version);
-    return html`<tr class=${first ? 'first' : ''} title=${revision?.comment}><td class="quiet">${first && html`${version} ${revision?.author}`}</td>
+    const revision = orEarlier ? undefined : by.get(version);
+    return html`<tr class=${first ? 'first' : ''} title=${revision?.comment}><td class="quiet">${first && (orEarlier ? t('history.orEarlier', { version }) : html`${version} ${revision?.author}`)}</td>
       <td class="quiet">${first && revision && html`<${Age} ms=${revision.timeMs} />`}</td><td class="num quiet">${i + 1}</td><td>${escapeInvisible(lines[i] ?? '')}</td></tr>`;
   })}</tbody></table></div>`;
 }
