@@ -44,9 +44,11 @@ public final class TokenNames {
     private static void add(JsonObject fields, String idField, String field, Function<String, @Nullable String> names) {
         if (!fields.containsKey(field)
                 && fields.getValue(idField) instanceof String identity
-                && Identity.parse(identity).kind() == Identity.IdentityType.TOKEN
-                && names.apply(identity) instanceof String name) {
-            fields.put(field, name);
+                && Identity.parse(identity).kind() == Identity.IdentityType.TOKEN) {
+            String name = names.apply(identity);
+            if (name != null) {
+                fields.put(field, name);
+            }
         }
     }
 

@@ -117,8 +117,13 @@ public final class LockInspector {
                             : heldSinceMs.applyAsLong(holder, Objects.requireNonNull(tree.node(holder)));
                 }
             };
+            int group = switch (kind(lock.path())) {
+                case LOCK -> 0;
+                case ELECTION -> 1;
+                case OTHER -> 2;
+            };
             // A lock and a semaphore can have the same path.
-            String name = kind(lock.path()).ordinal() + lock.path() + (lock.semaphore() == null ? "" : " semaphore");
+            String name = group + lock.path() + (lock.semaphore() == null ? "" : " semaphore");
             Cursor position = new Cursor(rank, name);
             if (position.follows(after)) {
                 first.add(new Ranked(lock, position));

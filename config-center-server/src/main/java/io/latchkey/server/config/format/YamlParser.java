@@ -225,7 +225,7 @@ final class YamlParser {
             Mark start = events.peekEvent().getStartMark();
             YamlNode key = node(depth);
             YamlNode value = node(depth);
-            if (key.value() == MERGE.value()) {
+            if (Tag.MERGE.equals(key.value())) {
                 merge(value, entries, start);
                 continue;
             }
@@ -292,7 +292,7 @@ final class YamlParser {
     }
 
     private void visit(YamlNode node, int line, int depth) throws MalformedValueException {
-        if (node.value() == MERGE.value()) {
+        if (Tag.MERGE.equals(node.value())) {
             throw new MalformedValueException(line, BAD_TAG);
         } else if (--visitsLeft < 0 || depth > ALIASED_DEPTH_MAX) {
             throw new MalformedValueException(
