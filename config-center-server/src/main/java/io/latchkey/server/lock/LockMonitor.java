@@ -171,7 +171,7 @@ public final class LockMonitor extends VerticleBase {
         recorder.tick();
         sequences.forgetDeleted(attached.tree());
         if (knownSinceMs != 0) {
-            stats = tracker.stats();
+            stats = tracker.stats(attached.tree());
         }
         changes = tracker.changes();
         if (!needsReset) {

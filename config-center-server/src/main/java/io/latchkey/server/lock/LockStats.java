@@ -2,6 +2,7 @@ package io.latchkey.server.lock;
 
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.monitoring.MetricsReport;
+import io.latchkey.zab.tree.DataTree;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -102,5 +103,5 @@ public record LockStats(
     }
 
     /** The metrics before any transaction has been seen. */
-    static final LockStats NONE = new LockTracker(hold -> {}).stats();
+    static final LockStats NONE = new LockTracker(hold -> {}).stats(DataTree.empty());
 }

@@ -432,18 +432,39 @@ final class LockTracker {
         return changes;
     }
 
-    LockStats stats() {
-        List<QueueLength> top = waitingByQueue.entrySet().stream()
+    /** @param tree the tracked tree */
+    LockStats stats(DataTree tree) {
+        Map<String, Integer> waitingByLock = new HashMap<>(waitingByQueue);
+        int locks = inUse;
+        long holders = held;
+        long waiters = waiting;
+        // The holders of a semaphore are its permits, and the first entry of its queue waits like the others.
+        for (String permits : tree.leasePaths()) {
+            SemaphoreLayout semaphore = SemaphoreLayout.ofPermits(tree, permits);
+            if (semaphore == null) {
+                continue;
+            }
+            EntryQueue queue = tree.queue(semaphore.queue());
+            holders += tree.leaseCount(permits) - (semaphore.unconfirmed(tree) == null ? 0 : 1) - queue.grantedCount();
+            waiters += queue.grantedCount();
+            if (queue.size() == 0) {
+                locks++;
+            } else {
+                waitingByLock.remove(semaphore.queue());
+                waitingByLock.merge(semaphore.path(), queue.size(), Integer::sum);
+            }
+        }
+        List<QueueLength> top = waitingByLock.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
                         .thenComparing(Map.Entry.comparingByKey()))
                 .limit(TOP)
                 .map(e -> new QueueLength(e.getKey(), e.getValue()))
                 .toList();
         return new LockStats(
-                inUse,
-                held,
-                waiting,
-                waitingByQueue.size(),
+                locks,
+                holders,
+                waiters,
+                waitingByLock.size(),
                 immediateGrants,
                 grantsAfterWait,
                 withdrawn,

@@ -129,7 +129,7 @@ class HoldRecorderTest {
                         tuple("ann", Outcome.RELEASED));
         assertThat(history().holds().get(1).startMs()).isEqualTo(handoffMs);
         assertThat(history().gaps()).isEmpty();
-        assertThat(recorder.tracker.stats().ended().values()).containsOnly(0L);
+        assertThat(recorder.tracker.stats(DataTree.empty()).ended().values()).containsOnly(0L);
     }
 
     @Test

@@ -109,6 +109,27 @@ class LockTrackerTest {
     }
 
     @Test
+    void holders_of_a_semaphore_are_its_permits() {
+        for (String folder : List.of("leases", "locks")) {
+            locks.submit(0, new Request.Create("/locks/a/" + folder, null, Acl.OPEN, CreateMode.PERSISTENT));
+        }
+        Request permit = new Request.Create("/locks/a/leases/lease-", null, Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
+        locks.submit(ANN, permit);
+        locks.submit(BOB, permit);
+        assertThat(locks.stats().held()).isEqualTo(2);
+        assertThat(locks.stats().inUse()).isEqualTo(1);
+
+        locks.join(CAT, "a/locks");
+        locks.submit(CAT, permit); // Curator's first waiter creates its permit in advance.
+
+        LockStats stats = locks.stats();
+        assertThat(stats.held()).isEqualTo(2);
+        assertThat(stats.waiting()).isEqualTo(1);
+        assertThat(stats.inUse()).isEqualTo(1);
+        assertThat(stats.top()).containsExactly(new QueueLength("/locks/a", 1));
+    }
+
+    @Test
     void hold_that_predates_tracking_has_no_grant_time() {
         String entry = locks.join(ANN, "a");
         locks.tracker().reset(locks.tree());

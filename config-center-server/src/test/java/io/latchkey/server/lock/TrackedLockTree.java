@@ -37,14 +37,14 @@ final class TrackedLockTree {
     }
 
     LockStats stats() {
-        return tracker.stats();
+        return tracker.stats(leader.tree());
     }
 
     /** Returns the statistics of a new tracker that scans the current tree. */
     LockStats recomputedStats() {
         LockTracker fresh = new LockTracker(hold -> {});
         fresh.reset(leader.tree());
-        return fresh.stats();
+        return fresh.stats(leader.tree());
     }
 
     Result submit(long session, Request request) {
