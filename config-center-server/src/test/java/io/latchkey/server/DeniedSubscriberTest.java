@@ -87,6 +87,12 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         assertThat(admin.get(SHOP + "/clients").getJsonArray("clients"))
                 .as("an instance without values cannot run on old ones")
                 .isEmpty();
+        for (String invented : List.of("1.0.1.", "1~0~.0.1.", "1~1~.0.1.")) {
+            assertThat(poll(invented).statusCode()).isEqualTo(403);
+        }
+        assertThat(admin.get(SHOP + "/clients").getJsonArray("clients"))
+                .as("someone who never had access cannot delay a deployment")
+                .isEmpty();
 
         assertThat(poll(cursor).statusCode()).isEqualTo(403);
 
@@ -97,22 +103,33 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
+    void denied_java_instance_is_pending_after_it_reconnects() throws Exception {
+        ConfigView view = ready();
+        whileDisconnected("data", () -> rule("lock shop/"));
+        awaitStale(view, DENIED);
+
+        publish("limit", "600");
+        JsonObject status = admin.ok("POST", SHOP + "/delivery", "{\"keys\":[\"limit\"]}");
+        assertThat(status.getJsonArray("clients").encode()).contains("\"state\":\"pending\"");
+    }
+
+    @Test
     void metrics_report_a_denied_subscriber_until_it_recovers_or_leaves() throws Exception {
         ConfigView view = ready();
         String cursor = cursorAfter("");
         rule("read server");
         awaitStale(view, DENIED);
         assertThat(poll(cursor).statusCode()).isEqualTo(403);
-        assertThat(metrics()).contains("latchkey_subscriptions_withheld 1", "latchkey_permission_denials_total 1");
+        assertThat(metrics()).contains("latchkey_subscriptions_withheld 1.0", "latchkey_permission_denials_total 1.0");
 
         admin.ok("PUT", ROLE, "{\"rules\":[\"read server\",\"read shop/\"]}");
         awaitLive(view, VALUES);
-        assertThat(metrics()).contains("latchkey_subscriptions_withheld 0");
+        assertThat(metrics()).contains("latchkey_subscriptions_withheld 0.0");
 
         rule("read server");
         awaitStale(view, DENIED);
         stopApplications();
-        Waiting.until("the subscriber has left", () -> metrics().contains("latchkey_subscriptions_withheld 0"));
+        Waiting.until("the subscriber has left", () -> metrics().contains("latchkey_subscriptions_withheld 0.0"));
     }
 
     @Test

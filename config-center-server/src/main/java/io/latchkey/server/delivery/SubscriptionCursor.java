@@ -98,6 +98,15 @@ public record SubscriptionCursor(
                 && (held == null || held.hasSameHistory(Held.at(tree, namespace, zxid, HeldKeys.NONE)));
     }
 
+    /**
+     * Returns whether the client has received values of this namespace. Only a reader learns the origin, so someone who
+     * never had access cannot pose as an instance that has lost it.
+     */
+    public boolean provesEarlierRead(DataTree tree, String namespace) {
+        ZNode history = tree.node(ConfigKey.historyPath(namespace));
+        return held != null && history != null && held.origin() == history.ctime();
+    }
+
     /** Treats a cursor in an unknown format, for example of a later release, as absent. */
     public static SubscriptionCursor decode(String text) {
         Matcher parts = FORMAT.matcher(text);

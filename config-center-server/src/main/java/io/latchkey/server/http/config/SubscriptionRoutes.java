@@ -92,7 +92,9 @@ public final class SubscriptionRoutes {
         SubscriptionView view =
                 new SubscriptionView(subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
         ProblemException denial = denial(request, subscriber);
-        if (denial != null && cursor.zxid() < 0 && !closed) {
+        if (denial != null
+                && !cursor.provesEarlierRead(loop.latest(), subscriber.namespace())
+                && !loop.dependencies().deliveries().isConnected(subscriber)) {
             throw denial;
         }
         loop.requireServing();

@@ -171,9 +171,10 @@ final class KeySubscriber implements ChangeSubscriber {
         }
     }
 
-    /** Lists the client in the delivery status, once it may read anything. */
+    /** Lists the client in the delivery status, once it may read anything or if it still runs on earlier values. */
     void join() {
-        if (!joined && access.visibility() != Visibility.NOTHING) {
+        boolean hasValues = presented != null && presented.provesEarlierRead(loop.view.tree(), subscriber.namespace());
+        if (!joined && (hasValues || access.visibility() != Visibility.NOTHING)) {
             joined = true;
             loop.deliveries.joined(subscriber, connection.sessionId());
         }
