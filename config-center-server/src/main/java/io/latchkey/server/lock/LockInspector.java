@@ -120,7 +120,7 @@ public final class LockInspector {
             int group = switch (kind(lock.path())) {
                 case LOCK -> 0;
                 case ELECTION -> 1;
-                case OTHER -> 2;
+                case SEMAPHORE, OTHER -> 2;
             };
             // A lock and a semaphore can have the same path.
             String name = group + lock.path() + (lock.semaphore() == null ? "" : " semaphore");
