@@ -57,6 +57,17 @@ test('rejects files that map to the same key', () => {
   );
 });
 
+test('rejects a file that does not match its checksum', () => {
+  const files = { 'inner.jar': zipOf('a', 'b'), limit: new TextEncoder().encode('max=1000') };
+  const archive = zipSync(files, { level: 0 });
+  assert.deepEqual([...keysOfZip(archive).keys()], ['inner.jar', 'limit']);
+  archive[new TextDecoder('latin1').decode(archive).indexOf('max=1000') + 4]++;
+  assert.equal(
+    reasonOf(() => keysOfZip(archive)),
+    'import.damaged',
+  );
+});
+
 test('reads names as UTF-8 even if the archive does not declare it, and rejects other encodings', () => {
   const named = (/** @type {number[]} */ ...name) =>
     zipOf('@~').map(byte => name['@~'.indexOf(String.fromCharCode(byte))] ?? byte);

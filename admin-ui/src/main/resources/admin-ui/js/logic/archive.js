@@ -45,6 +45,26 @@ function decodeName(bytes) {
   return value;
 }
 
+const DIRECTORY_ENTRY = 0x02014b50;
+const CHECKSUM_OFFSET = 16;
+
+/**
+ * Returns the CRC-32 of each file, from the directory at the end of an archive. fflate neither checks nor returns them.
+ * @param {Uint8Array} archive @param {number} count the number of files
+ */
+function checksumsIn(archive, count) {
+  const view = new DataView(archive.buffer, archive.byteOffset, archive.length);
+  /** @type {number[]} */
+  const checksums = [];
+  for (let at = archive.length - CHECKSUM_OFFSET - 4; at >= 0 && checksums.length < count; at--) {
+    if (view.getUint32(at, true) === DIRECTORY_ENTRY) checksums.push(view.getUint32(at + CHECKSUM_OFFSET, true));
+  }
+  return checksums.toReversed();
+}
+
+/** fflate computes a CRC-32 only for an archive. @param {Uint8Array} bytes */
+const checksumOf = bytes => checksumsIn(zipSync({ file: bytes }, { level: 0 }), 1)[0];
+
 /** Checks the uncompressed size before extracting, to reject oversized archives. @param {Uint8Array} archive @return {File[]} */
 function unzip(archive) {
   let total = 0;
@@ -52,15 +72,17 @@ function unzip(archive) {
   const names = [];
   const files = unzipSync(archive, {
     filenameDecoder: decodeName,
-    filter: ({ name, compression, size, originalSize }) => {
+    filter: ({ name, originalSize }) => {
       total += originalSize;
       if (total > BYTES_MAX) throw new ArchiveError('import.large');
-      // fflate would return the ciphertext, which is longer than the file.
-      if (compression === 0 && size !== originalSize) throw new ArchiveError('import.encrypted', { name });
       names.push(name);
       return true;
     },
   });
+  const checksums = checksumsIn(archive, names.length);
+  for (const [name, checksum] of new Map(names.map((each, i) => [each, checksums[i]]))) {
+    if (checksumOf(files[name]) !== checksum) throw new ArchiveError('import.damaged', { name });
+  }
   return names.map(name => [name, files[name]]);
 }
 
