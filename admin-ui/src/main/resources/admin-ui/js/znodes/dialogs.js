@@ -37,8 +37,10 @@ export function CopyZnodeDialog({ path, below, onClose, onDone }) {
 /** @param below number of descendants */
 export function DeleteZnodeDialog({ path, stat, below, onClose, onDone }) {
   const [all, setAll] = useState(false);
+  // The page keeps polling, but the user decided on the data that it showed when the dialog opened.
+  const [version] = useState(stat.version);
   const { submit, busy, error } = useSubmit(async () => {
-    await api.removeZnode(path, stat.version, all);
+    await api.removeZnode(path, version, all);
     toast(t('tree.removed', { path }));
   }, onDone);
   return html`<${Dialog} small title=${t('tree.remove', { path })} onClose=${onClose}><form onSubmit=${submit}>

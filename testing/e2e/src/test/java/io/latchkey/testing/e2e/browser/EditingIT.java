@@ -469,6 +469,22 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
+    void a_znode_that_changes_behind_the_delete_dialog_is_not_deleted() throws Exception {
+        editZnode("/doomed", "old");
+        browser.click("#remove-znode");
+        browser.see("dialog button.danger");
+        others.send("PUT", "tree?path=/doomed&version=0", "new");
+        poll();
+        browser.see("#stat summary", "Version 1");
+
+        browser.click("dialog button.danger");
+
+        browser.see("dialog .banner.bad");
+        assertThat(znodeData("/doomed")).isEqualTo("new");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/api/v1/tree"));
+    }
+
+    @Test
     void a_binary_znode_is_created_previewed_and_replaced_from_files() throws Exception {
         byte[] replacement = {(byte) 0xfe, '\r', '\n'};
         editZnode("/files", "");
