@@ -93,9 +93,10 @@ function Table({ answer, at, filter, sessions, onTake }) {
 function LatestHolds({ answer, at }) {
   const { holds, ...state } = useLatestHolds(answer.nowMs - at);
   const idle = !answer.total;
-  if (!holds) return html`<${ListState} ...${state} />`;
+  const none = idle && html`<p class="quiet">${t('locks.none')}</p>`;
+  if (!holds) return html`${none}<${ListState} ...${state} />`;
   if (!holds.length) return idle && html`<section class="panel"><div class="empty"><p>${t('locks.none')}</p><${LockSnippet} /></div></section>`;
-  return html`${idle && html`<p class="quiet">${t('locks.none')}</p>`}
+  return html`${none}
     <section class="panel" id="latest-holds"><h2>${t('holds.latest')}</h2>
       <${HoldTable} holds=${holds} named label=${t('holds.latest')} />
       <details><summary>${t('locks.example')}</summary><${LockSnippet} /></details>

@@ -187,7 +187,7 @@ class FirstStepsIT extends BrowserTestBase {
     @Test
     @Order(2)
     @Tag("long")
-    void snippets_work_with_tls_and_the_default_access_token() throws Exception {
+    void snippets_work_with_tls_and_a_new_access_token() throws Exception {
         Tools.require("openssl");
         others.publish("orders", "pool.max", "ten");
         others.createAdministrator("ann", "correct horse");
@@ -202,6 +202,7 @@ class FirstStepsIT extends BrowserTestBase {
         browser.click("#new-token");
         browser.fill("dialog input[name=name]", "orders");
         browser.see("dialog input[value=orders]:checked");
+        browser.choose("dialog select[name=locks]", "any");
         browser.click("dialog button.primary");
         environment = Map.of(
                 "LATCHKEY_TOKEN", browser.see("#token").getDomProperty("value"), "LATCHKEY_CA", dir + "/server.crt");

@@ -41,10 +41,11 @@ class LoadingIT extends BrowserTestBase {
         proxy.hide("/locks/history");
 
         browser.open(proxy.address() + "/#/locks");
-        browser.see("main .empty", "No lock is held");
-        browser.awaitAbsent("main .banner.bad", "");
+        browser.see("main", "No lock is held");
+        browser.see("main .banner.bad", "Could not load the list");
 
         proxy.restore("/locks/history");
+        browser.click("main .banner.bad button", "Retry");
         browser.see("#latest-holds a", "brief");
         assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/locks/history"));
     }

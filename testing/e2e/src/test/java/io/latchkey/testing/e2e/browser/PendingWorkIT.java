@@ -228,7 +228,7 @@ class PendingWorkIT extends FleetTestBase {
         open("config/siblings/pool.max?tab=delivery");
         browser.see("#panel-delivery", "4 rejected");
         open("config/siblings/retries?tab=delivery");
-        assertThat(browser.see("#panel-delivery", "4 unconfirmed").getText()).doesNotContain("4 rejected");
+        assertThat(browser.see("#panel-delivery", "4 of 4").getText()).doesNotContain("rejected");
     }
 
     @Test

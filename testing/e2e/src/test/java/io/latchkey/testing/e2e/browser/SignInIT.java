@@ -372,7 +372,7 @@ class SignInIT extends BrowserTestBase {
     @Test
     @Tag("long")
     void a_user_without_cluster_permission_sees_only_their_namespaces() throws Exception {
-        putUser("sam", PASSWORD, "service");
+        putUser("sam", PASSWORD, "service:orders");
         openAs("sam", PASSWORD, "home");
         browser.see(".own-names a", "orders");
         browser.awaitAbsent("nav.main", "Clients");

@@ -134,11 +134,11 @@ import{useMemo as us,html as o,useState as T,useEffect as ms}from"../vendor/ui.j
     <${z} ...${i} />
     ${t&&!r.length&&o`<p class="quiet">${a("locks.filter.none")}</p>`}
     ${t&&o`<${ve} filter=${t} shown=${r} />`}
-  </section>`}function ye({answer:s,at:e}){const{holds:t,...l}=pe(s.nowMs-e),n=!s.total;return t?t.length?o`${n&&o`<p class="quiet">${a("locks.none")}</p>`}
+  </section>`}function ye({answer:s,at:e}){const{holds:t,...l}=pe(s.nowMs-e),n=!s.total,c=n&&o`<p class="quiet">${a("locks.none")}</p>`;return t?t.length?o`${c}
     <section class="panel" id="latest-holds"><h2>${a("holds.latest")}</h2>
       <${ts} holds=${t} named label=${a("holds.latest")} />
       <details><summary>${a("locks.example")}</summary><${V} /></details>
-    </section>`:n&&o`<section class="panel"><div class="empty"><p>${a("locks.none")}</p><${V} /></div></section>`:o`<${w} ...${l} />`}function Se(){const{answer:s}=k(Os,10);if(!s?.waiting.some(t=>t>0))return null;const e=s.waiting.length;return o`<${Cs} title=${a("figure.waiting")} times=${Ns(s,e)} values=${s.waiting} span=${xs(s,e,he)} />`}function Ee(){q(a("locks.title"));const s=b.value.query.get("order")??"waiting",e=b.value.query.get("filter")??"",t=e.trim()!=="",[l,n]=T(null),c=R("administer","lock:").some,r=B(u=>t?Rs(C(e),s,fe):Ds(s,qs,$s,u),t?5:2,[s,t,C(e)]),{answer:i,at:$,refresh:d}=r,m=Y();return o`<div class="page">
+    </section>`:n&&o`<section class="panel"><div class="empty"><p>${a("locks.none")}</p><${V} /></div></section>`:o`${c}<${w} ...${l} />`}function Se(){const{answer:s}=k(Os,10);if(!s?.waiting.some(t=>t>0))return null;const e=s.waiting.length;return o`<${Cs} title=${a("figure.waiting")} times=${Ns(s,e)} values=${s.waiting} span=${xs(s,e,he)} />`}function Ee(){q(a("locks.title"));const s=b.value.query.get("order")??"waiting",e=b.value.query.get("filter")??"",t=e.trim()!=="",[l,n]=T(null),c=R("administer","lock:").some,r=B(u=>t?Rs(C(e),s,fe):Ds(s,qs,$s,u),t?5:2,[s,t,C(e)]),{answer:i,at:$,refresh:d}=r,m=Y();return o`<div class="page">
     <div class="heading"><h1>${a("locks.title")}${i&&o` <span class="quiet">${p(i.total)}</span>`}</h1>
       <div class="row">
         <input type="search" size="32" placeholder=${a("locks.filter")} aria-label=${a("locks.filter")} value=${e}
