@@ -471,9 +471,12 @@ public final class ConfigContentService {
 
         private static @Nullable List<PropertyDocument> lastGood(ClientNamespaceView namespace, ConfigKey key) {
             ConfigTree config = new ConfigTree(namespace.tree());
-            for (Revision revision :
-                    config.history(key).stream().limit(FALLBACK_VERSIONS_MAX).toList()) {
-                KeyChange stored = revision.hasValue() ? config.revision(key, revision.version()) : null;
+            List<Revision> sinceCreation = config.history(key).stream()
+                    .takeWhile(Revision::hasValue) // Deleted content must not return.
+                    .limit(FALLBACK_VERSIONS_MAX)
+                    .toList();
+            for (Revision revision : sinceCreation) {
+                KeyChange stored = config.revision(key, revision.version());
                 byte[] value = stored == null ? null : namespace.reader().value(stored);
                 if (value != null) {
                     try {

@@ -165,6 +165,8 @@ class SpringCloudConfigAdapterTest {
         server.publish("broken", "a.yaml", "x: 1");
         server.publish("broken", "a.yaml", "x: [1");
         assertThat(properties(fetch("broken/default"))).containsEntry("x", 1);
+        server.publish("broken", "b.yaml", "deleted: 1");
+        server.delete("/api/v1/namespaces/broken/keys/b.yaml");
         for (String text : List.of("y: [1", "y: !prod", "spring.config.activate.on-profile: a & b | c")) {
             server.publish("broken", "b.yaml", text);
             HttpResponse<String> response = server.get("/spring/broken/default");
