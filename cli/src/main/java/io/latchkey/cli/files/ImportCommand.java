@@ -183,6 +183,8 @@ public final class ImportCommand extends ApiCommand {
             RemoteValues live = RemoteValues.read(client, one.to());
             if (origin == SourceFormat.spring) {
                 SpringImportOptions.checkStrayFiles(one, live, onConflict == OnConflict.abort, this::printNote);
+            } else if (origin == SourceFormat.apollo && onConflict != OnConflict.skip) {
+                rejectOverridingKeys(one, live);
             }
             before.add(live);
             plans.add(ChangePlan.of(one.to(), one.values(), live, false));
@@ -229,6 +231,7 @@ public final class ImportCommand extends ApiCommand {
         boolean asTheyAre = given.isLatchkeyExport() || origin == SourceFormat.files;
         if (origin == SourceFormat.apollo
                 || (!asTheyAre && origin == SourceFormat.auto && ApolloExport.isExport(files))) {
+            origin = SourceFormat.apollo;
             return ofApollo(files, to);
         } else if (InputFiles.isOneFile(from)) {
             throw usageError(from
@@ -276,6 +279,17 @@ public final class ImportCommand extends ApiCommand {
             chosen = new ApolloReleases(released).released(chosen, this::printNote);
         }
         return choice.toImportBatches(chosen);
+    }
+
+    private static void rejectOverridingKeys(ImportBatch batch, RemoteValues live) {
+        List<String> keys = ApolloNamespace.overridingKeys(batch, live.byKey().keySet());
+        if (!keys.isEmpty()) {
+            throw new CliException(
+                    ExitCode.CONFLICT,
+                    "existing keys of " + batch.to() + " would override items that the import stores in one file: "
+                            + Table.abbreviate(keys) + "; nothing was changed. Import with --on-conflict skip, and"
+                            + " then delete these keys with 'latchkey rm'");
+        }
     }
 
     private static void rejectConflicts(List<ChangePlan> plans) {

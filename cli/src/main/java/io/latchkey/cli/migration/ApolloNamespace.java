@@ -4,12 +4,16 @@ import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.format.ValueFormat;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,12 +81,26 @@ public record ApolloNamespace(
         List<String> remarks = new ArrayList<>();
         if (!keys.inFile().isEmpty()) {
             remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
-                    + " because their names are not valid keys: " + Table.abbreviate(keys.inFile()));
+                    + " because keys cannot keep their names or order: " + Table.abbreviate(keys.inFile()));
         }
         if (!keys.leftOut().isEmpty()) {
             remarks.add("skipped because they have an effect only inside files: " + Table.abbreviate(keys.leftOut()));
         }
         return new ImportBatch(to, keys.values(), items.values().size(), remarks, Map.of(), descriptions(keys));
+    }
+
+    /** Returns the existing keys that would override items in the file of a batch, as after an earlier import. */
+    public static List<String> overridingKeys(ImportBatch batch, Set<String> existingKeys) {
+        String file = new String(batch.values().getOrDefault(ItemKeys.FILE, new byte[0]), StandardCharsets.UTF_8);
+        Properties inFile = new Properties();
+        try {
+            inFile.load(new StringReader(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return existingKeys.stream()
+                .filter(key -> inFile.containsKey(key) && ItemKeys.isKey(key, ""))
+                .toList();
     }
 
     /** The items that share a file also share its description. */
@@ -102,7 +120,7 @@ public record ApolloNamespace(
     /**
      * Converts items to keys that give applications the same names and values. Not every name is a valid key or keeps
      * its meaning as one: {@code a/b} is a folder, and {@code quartz.properties} is a file. Such items are collected in
-     * one file, which can hold any name.
+     * one file, which can hold any name, together with the {@link RouteMaps}.
      *
      * @param values the values by key
      * @param inFile the names of the items in {@link #FILE}
@@ -122,9 +140,11 @@ public record ApolloNamespace(
                             .matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
                             .matches())
                     .toList();
+            Set<String> routes = RouteMaps.reorderedBySorting(items);
             // A list is read as a whole, either from the file or from keys.
             Set<String> lists = items.entrySet().stream()
-                    .filter(item -> !isKey(item.getKey(), item.getValue()))
+                    .filter(item -> !isKey(item.getKey(), item.getValue())
+                            || routes.stream().anyMatch(item.getKey()::startsWith))
                     .map(item -> list(item.getKey()))
                     .collect(Collectors.toSet());
             SortedMap<String, byte[]> values = new TreeMap<>();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -64,6 +65,33 @@ class NacosApolloExportTest {
                     .append("\"}");
         }
         return items.append("]").toString();
+    }
+
+    @Test
+    void routes_that_sorting_would_reorder_stay_in_one_file() {
+        String export = items(
+                "zuul.routes.users.path", "/login",
+                "zuul.routes.users.url", "u",
+                "zuul.routes.legacy.path", "/**",
+                "short.users", "/api/users/**",
+                "short.api", "/api/**",
+                "apart.users", "/users/**",
+                "apart.orders", "/orders/**",
+                "zuul.retryable", "true");
+        assertThat(apollo(files("application.properties", export), SHOP, "", "").get("shop"))
+                .containsOnlyKeys("apart.users", "apart.orders", "zuul.retryable", "application.properties")
+                .containsEntry("application.properties", """
+                        zuul.routes.users.path=/login
+                        zuul.routes.users.url=u
+                        zuul.routes.legacy.path=/**
+                        short.users=/api/users/**
+                        short.api=/api/**
+                        """);
+        ImportBatch batch = ApolloExport.read(files("application.properties", export), warnings::add)
+                .getFirst()
+                .toImportBatch("shop");
+        assertThat(ApolloNamespace.overridingKeys(batch, Set.of("short.api", "apart.users")))
+                .containsExactly("short.api");
     }
 
     @Test
