@@ -31,9 +31,22 @@ test('strips the chosen folder and skips system files', () => {
   );
 });
 
-test('a backslash separates folders in the archives of other tools', () => {
-  const keys = keysOfZip(zipOf('conf\\', 'conf\\app.properties', 'conf\\Thumbs.db'));
-  assert.deepEqual([...keys], [['conf/app.properties', one]]);
+test('reads the paths of other tools as the CLI does', () => {
+  const keys = keysOfZip(zipOf('./', 'conf\\', 'conf\\app.properties', 'conf\\Thumbs.db', './a\u0308'));
+  assert.deepEqual([...keys.keys()], ['conf/app.properties', '\u00e4']);
+});
+
+test('a zipped folder does not become part of the keys', async () => {
+  assert.equal(
+    reasonOf(() => keysOfZip(zipOf('shop/', 'shop/app.yaml', '__MACOSX/shop/._app.yaml'))),
+    'import.enclosed',
+  );
+  assert.equal(
+    reasonOf(() => keysOfZip(zipOf('export/PAY/limits', 'export/.metadata.yml'))),
+    'import.others',
+  );
+  const exported = await zipKeys([{ key: 'db/url', ...one }]).arrayBuffer();
+  assert.deepEqual([...keysOfZip(new Uint8Array(exported))], [['db/url', one]]);
 });
 
 test('a key that is also a folder is exported as a file inside it', async () => {

@@ -115,13 +115,21 @@ export function keysOfFiles(files, inFolder) {
   return toKeys(inFolder ? wanted.map(([path, bytes]) => [path.slice(path.indexOf('/') + 1), bytes]) : wanted);
 }
 
+/** PowerShell writes backslashes, tar starts with ./, and macOS separates letters from their accents. @param {string} name */
+const portablePath = name => name.replaceAll('\\', '/').replace(/^\.\//, '').normalize('NFC');
+
 /** @param {Uint8Array} archive */
 export function keysOfZip(archive) {
   const files = unzip(archive);
-  if (TRAILER.every((byte, i) => byte === archive.at(i - TRAILER.length))) return toKeys(files);
-  // Some Windows tools separate folders with backslashes.
-  return keysOfFiles(
-    files.map(([path, bytes]) => [path.replaceAll('\\', '/'), bytes]),
+  if (TRAILER.every((byte, i) => byte === archive.at(i - TRAILER.length))) {
+    return toKeys(files.filter(([path]) => !path.endsWith('/')));
+  }
+  const keys = keysOfFiles(
+    files.filter(([path]) => path !== './').map(([path, bytes]) => [portablePath(path), bytes]),
     false,
   );
+  // Zipping a folder adds its name, and nothing distinguishes that from a folder that is part of the keys.
+  const [folder, ...others] = new Set([...keys.keys()].map(key => key.slice(0, key.indexOf('/') + 1)));
+  if (folder && others.length === 0) throw new ArchiveError('import.enclosed', { folder });
+  return keys;
 }

@@ -264,6 +264,8 @@ class EditingIT extends BrowserTestBase {
         others.publish("zipped", "conf", "parent");
         Path windows = dir.resolve("windows.zip");
         try (var zip = new ZipOutputStream(Files.newOutputStream(windows))) {
+            zip.putNextEntry(new ZipEntry("size"));
+            zip.write('1');
             zip.putNextEntry(new ZipEntry("conf\\app.properties"));
             zip.write("a=1\r\n".getBytes(StandardCharsets.UTF_8));
         }
@@ -282,7 +284,8 @@ class EditingIT extends BrowserTestBase {
         String saved = (String) browser.run("return btoa(String.fromCharCode(...await window.saved.bytes()))");
         Path export = Files.write(dir.resolve("export.zip"), Base64.getDecoder().decode(saved));
         try (var zip = new ZipFile(export.toFile())) {
-            assertThat(zip.stream().map(ZipEntry::getName)).containsExactly("conf/.value", "conf/app.properties");
+            assertThat(zip.stream().map(ZipEntry::getName))
+                    .containsExactly("conf/.value", "conf/app.properties", "size");
             assertThat(zip.getComment()).as("the mark that the CLI reads").isEqualTo("latchkey export");
         }
     }
