@@ -301,6 +301,10 @@ public final class ProblemException extends RuntimeException {
         return of(500, "malformed", "Value does not match its declared format", detail);
     }
 
+    public static boolean isUnreadableFile(Throwable failure) {
+        return failure instanceof ProblemException problem && problem.status == 500 && problem.type.equals("malformed");
+    }
+
     public static ProblemException overloaded(String detail) {
         return of(503, "overloaded", "Server overloaded", detail);
     }

@@ -4,12 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.common.ExpansionQueue;
+import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.WorkerThrottle;
-import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyChangeIndex;
-import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseStore;
@@ -53,8 +52,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The adapters' access to the configuration: content by namespace, and change notifications. Confined to the event
@@ -81,6 +78,7 @@ public final class ConfigContentService {
     private final LongPollRegistry waits;
     private final WorkerThrottle workers;
     public final PollingClients polling;
+    private final RateLimitedLogger log = new RateLimitedLogger(ConfigContentService.class);
     private final AccessStore access = new AccessStore();
     private final KeyChangeIndex changes = new KeyChangeIndex();
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
@@ -239,6 +237,11 @@ public final class ConfigContentService {
         } catch (Exception e) {
             return Future.failedFuture(e);
         }
+    }
+
+    /** Logs a problem of which the client cannot be told. */
+    public void warn(Throwable problem) {
+        log.warn("kept", "watching clients keep their previous values: " + problem.getMessage());
     }
 
     /** Returns the maximum length of one value. */
@@ -409,10 +412,7 @@ public final class ConfigContentService {
      * Thread-safe.
      */
     private static final class PropertyFlattener {
-        private static final Logger log = LoggerFactory.getLogger(PropertyFlattener.class);
         private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
-        /** The number of earlier versions to try for a malformed file. */
-        private static final int FALLBACK_VERSIONS_MAX = 20;
 
         /** Parsed files by the identity of their value, which is immutable. */
         private final Cache<byte[], List<PropertyDocument>> files = Caffeine.newBuilder()
@@ -427,8 +427,8 @@ public final class ConfigContentService {
             Map<String, Object> plain = new TreeMap<>();
             values.forEach((key, value) -> {
                 if (PropertyFileParser.isFile(key)) {
-                    List<PropertyDocument> parsed = ExpansionBudget.temporary(() ->
-                            files.get(value, unread -> file(namespace, new ConfigKey(namespace.name(), key), unread)));
+                    List<PropertyDocument> parsed = ExpansionBudget.temporary(
+                            () -> files.get(value, unread -> file(namespace.name(), key, unread)));
                     parsed.forEach(PropertyDocument::charge);
                     documents.addAll(parsed);
                     return;
@@ -451,42 +451,13 @@ public final class ConfigContentService {
             return line.matches() ? line.group(1) : text;
         }
 
-        /**
-         * Parses a file. A malformed file yields its last valid version, because an error would end the watches of running
-         * applications. Without one, the request fails.
-         */
-        private static List<PropertyDocument> file(ClientNamespaceView namespace, ConfigKey key, byte[] value) {
+        private static List<PropertyDocument> file(String namespace, String key, byte[] value) {
             try {
-                return PropertyFileParser.read(key.key(), value);
+                return PropertyFileParser.read(key, value);
             } catch (MalformedFileException e) {
-                String problem = "cannot read '" + key.namespace() + "/" + key.key() + "': " + e.getMessage();
-                List<PropertyDocument> before = lastGood(namespace, key);
-                if (before == null) {
-                    throw ProblemException.unreadableFile(problem + "; correct or delete the key");
-                }
-                log.warn("{}; clients of other configuration centers keep the previous value", problem);
-                return before;
+                throw ProblemException.unreadableFile("cannot read '" + namespace + "/" + key + "': " + e.getMessage()
+                        + "; correct or delete the key");
             }
-        }
-
-        private static @Nullable List<PropertyDocument> lastGood(ClientNamespaceView namespace, ConfigKey key) {
-            ConfigTree config = new ConfigTree(namespace.tree());
-            List<Revision> sinceCreation = config.history(key).stream()
-                    .takeWhile(Revision::hasValue) // Deleted content must not return.
-                    .limit(FALLBACK_VERSIONS_MAX)
-                    .toList();
-            for (Revision revision : sinceCreation) {
-                KeyChange stored = config.revision(key, revision.version());
-                byte[] value = stored == null ? null : namespace.reader().value(stored);
-                if (value != null) {
-                    try {
-                        return PropertyFileParser.read(key.key(), value);
-                    } catch (MalformedFileException e) {
-                        log.debug("version {} of {} is malformed too", revision.version(), key);
-                    }
-                }
-            }
-            return null;
         }
     }
 }

@@ -200,7 +200,30 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         ClientDescriptor requester = identifyClient(request, sources);
         WatchState state = WatchState.parse(request.header(STATE));
         Future<DataTree> tree = state == null ? contents.syncedTree() : changed(request, sources, requester, state);
-        request.respond(tree.compose(now -> reply(request, now, sources, contents.reauthorize(requester, now))));
+        request.respond(tree.compose(now -> reply(request, now, sources, contents.reauthorize(requester, now))
+                .recover(failure -> state != null && ProblemException.isUnreadableFile(failure)
+                        ? keepValues(request, now, sources, state, failure)
+                        : Future.failedFuture(failure))));
+    }
+
+    /**
+     * Responds without sources, so that a watching client keeps its values; an error would end its watch. Its state
+     * stays behind, so it is not reported as up to date, and it loads the corrected file.
+     */
+    private Future<ApiResponse> keepValues(
+            ApiRequest request, DataTree tree, Sources sources, WatchState state, Throwable problem) {
+        contents.warn(problem);
+        long unreadable = changedAt(tree, sources);
+        return contents.awaitChange(
+                        request,
+                        sources.applications(),
+                        now -> changedAt(now, sources) != unreadable,
+                        state.waitMs(WallClock.nowMs()))
+                .map(_ -> ApiResponse.ok(json(
+                        sources,
+                        Map.of(),
+                        new WatchState(state.changed(), WallClock.nowMs()),
+                        DeliveredKeys.parse(request.header(STATE)))));
     }
 
     /** Returns the tree once it has a change that the client lacks, or the timeout elapses. */

@@ -161,12 +161,25 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
-    void malformed_file_is_served_with_its_last_valid_content_or_fails_the_request() {
-        server.publish("broken", "a.yaml", "x: 1");
-        server.publish("broken", "a.yaml", "x: [1");
-        assertThat(properties(fetch("broken/default"))).containsEntry("x", 1);
-        server.publish("broken", "b.yaml", "deleted: 1");
-        server.delete("/api/v1/namespaces/broken/keys/b.yaml");
+    void watching_client_keeps_its_values_until_a_malformed_file_is_corrected() {
+        server.publish("kept", "a.yaml", "x: 1");
+        String changed = fetch("kept/default").getString("version");
+        server.publish("kept", "y", "2");
+        server.publish("kept", "a.yaml", "x: [1");
+
+        JsonObject kept = fetch("kept/default", STATE, changed + ".0");
+        assertThat(kept.getJsonArray("propertySources")).isEmpty();
+        assertThat(kept.getString("version")).isEqualTo(changed);
+
+        server.publish("kept", "a.yaml", "x: 3");
+        assertThat(properties(fetch("kept/default", STATE, kept.getString("state"))))
+                .containsEntry("x", 3)
+                .containsEntry("y", "2");
+    }
+
+    @Test
+    void malformed_file_fails_the_request_even_if_an_earlier_version_is_valid() {
+        server.publish("broken", "b.yaml", "y: 1");
         for (String text : List.of("y: [1", "y: !prod", "spring.config.activate.on-profile: a & b | c")) {
             server.publish("broken", "b.yaml", text);
             HttpResponse<String> response = server.get("/spring/broken/default");
