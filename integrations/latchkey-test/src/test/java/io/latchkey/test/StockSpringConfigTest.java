@@ -143,6 +143,26 @@ class StockSpringConfigTest {
     }
 
     @Test
+    void watch_keeps_its_values_while_a_file_is_malformed_and_then_loads_the_correction() throws Exception {
+        publish("kept/application.yaml", "pool.max: 20");
+        try (ConfigurableApplicationContext context = run("kept", WATCH)) {
+            Shop shop = context.getBean(Shop.class);
+            Pool pool = context.getBean(Pool.class);
+
+            publish("kept/application.yaml", "pool.max: [30");
+            publish("kept/greeting", "hello");
+            shop.refreshes.drainPermits();
+            publish("kept/greeting", "hello again");
+            shop.refreshes.acquire();
+            assertThat(context.getEnvironment().getProperty("pool.max")).isEqualTo("20");
+            assertThat(context.getEnvironment().getProperty("greeting")).isNull();
+
+            publish("kept/application.yaml", "pool.max: 30");
+            shop.await(() -> pool.getMax() == 30);
+        }
+    }
+
+    @Test
     void label_other_than_main_is_rejected() {
         assertThatThrownBy(() -> run("shop", "--spring.cloud.config.label=feature"))
                 .hasStackTraceContaining("None of labels [feature] found");
