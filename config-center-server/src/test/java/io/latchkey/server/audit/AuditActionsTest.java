@@ -43,7 +43,7 @@ class AuditActionsTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void an_aborted_and_a_promoted_gray_release_are_told_apart_and_found_by_any_key() {
+    void an_aborted_and_a_promoted_gray_release_are_distinguished_and_found_by_any_key() {
         // These names do not fit in one record.
         String changes = IntStream.range(0, 40)
                 .mapToObj(i -> "{'key': '" + "k".repeat(100) + i + "', 'value': '1'}, ")

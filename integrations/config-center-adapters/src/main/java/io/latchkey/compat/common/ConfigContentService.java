@@ -239,7 +239,7 @@ public final class ConfigContentService {
         }
     }
 
-    /** Logs a problem of which the client cannot be told. */
+    /** Logs a problem that the response does not report. */
     public void warn(Throwable problem) {
         log.warn("kept", "watching clients keep their previous values: " + problem.getMessage());
     }
