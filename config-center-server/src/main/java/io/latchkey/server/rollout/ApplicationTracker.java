@@ -456,6 +456,9 @@ final class ApplicationTracker {
                     exited.removeLast();
                 }
             } else if (report.observable()) {
+                if (report.selected()) { // It may have reconnected and received the values between two observations.
+                    recountSiblings();
+                }
                 othersExited = true;
                 canaryExitMs = size == 1 ? moment.nowMs() : canaryExitMs;
                 // Unless its successor has already started. The last process keeps its place, as it may be restarting.

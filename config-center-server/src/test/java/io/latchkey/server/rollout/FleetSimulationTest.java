@@ -33,6 +33,12 @@ class FleetSimulationTest {
         assertThat(violations(new Seeds(15_128, 15_128))).isEmpty();
     }
 
+    /** A disconnected worker is selected, and then reconnects and exits between two observations. */
+    @Test
+    void step_does_not_pass_on_a_parent_process_whose_worker_returned_and_exited_unobserved() {
+        assertThat(violations(new Seeds(75_673_157, 75_673_157))).isEmpty();
+    }
+
     /** Select other seeds with {@code -Dfleet.seeds=FIRST-LAST}. */
     @Test
     @Tag("long")
