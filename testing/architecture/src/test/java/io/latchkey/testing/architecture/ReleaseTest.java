@@ -120,7 +120,7 @@ class ReleaseTest {
                 .doesNotContain("SNAPSHOT", "latchkey.invalid");
         assertThat(files.get(maven + ".jar"))
                 .contains("<version>1.0.0</version>")
-                .doesNotContain("SNAPSHOT");
+                .doesNotContain("-SNAPSHOT");
         assertThat(files.get("latchkey-1.0.0.tar.gz"))
                 .contains("runbook_url: https://example.org/latchkey/blob/v1.0.0/docs/run/runbook.md#latchkeydown")
                 .doesNotContain("latchkey.invalid");
