@@ -94,10 +94,14 @@ final class LastShutdownHook extends Thread {
         return false;
     }
 
-    /** Skips the hooks of other clients, which wait for this one. */
+    /**
+     * Skips the hooks of other clients, which wait for this one. It also skips daemons, because the carrier that an
+     * earlier hook is just starting looks like a later hook, but never ends.
+     */
     private boolean awaitLaterHooks(long end) throws InterruptedException {
         for (Thread thread : getAllStackTraces().keySet()) {
             boolean hook = thread.threadId() < firstNewId
+                    && !thread.isDaemon()
                     && !startedEarlier.contains(thread)
                     && !thread.getName().equals(NAME);
             if (hook && !thread.join(remaining(end))) {
