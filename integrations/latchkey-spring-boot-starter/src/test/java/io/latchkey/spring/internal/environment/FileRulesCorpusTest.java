@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,7 +108,7 @@ class FileRulesCorpusTest {
             assertThat(load(profiles, "spring.config.import", "latchkey:" + namespace))
                     .as("starter, profiles %s", profiles)
                     .isEqualTo(expected);
-            Map<String, String> rejected = each.name().endsWith("-served") ? Map.of("t.a", "1") : Map.of();
+            Map<String, String> rejected = each.name().endsWith("-served") ? Map.of("t.a", "1") : null;
             assertThat(served(namespace, profiles))
                     .as("adapter, profiles %s", profiles)
                     .isEqualTo(expected == null ? rejected : expected);
@@ -137,12 +138,15 @@ class FileRulesCorpusTest {
         return effective(environment);
     }
 
-    private static Map<String, String> served(String namespace, String profiles) throws Exception {
+    /** Returns null if the request fails. */
+    private static @Nullable Map<String, String> served(String namespace, String profiles) throws Exception {
         URI uri = URI.create(server.httpUrl() + "/spring/" + namespace + "/" + profiles);
-        String body = HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-                .body();
+        HttpResponse<String> response = HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        if (response.statusCode() == 500) {
+            return null;
+        }
         ConfigurableEnvironment environment = new StandardEnvironment();
-        for (Object each : new JsonObject(body).getJsonArray("propertySources")) {
+        for (Object each : new JsonObject(response.body()).getJsonArray("propertySources")) {
             JsonObject source = (JsonObject) each;
             environment
                     .getPropertySources()
