@@ -19,15 +19,19 @@ public final class JsonPage {
     public static <T> JsonObject of(
             String field, Stream<T> sorted, int limit, Function<T, ?> cursor, Function<T, ?> form) {
         List<T> first = sorted.limit(limit + 1L).toList();
-        JsonObject json =
-                new JsonObject().put(field, ApiJson.array(first.stream().limit(limit), form));
-        return first.size() > limit
-                ? json.put("next", cursor.apply(first.get(limit - 1)).toString())
+        JsonPage page = new JsonPage();
+        int count = 0;
+        while (count < Math.min(limit, first.size()) && page.add(form.apply(first.get(count)))) {
+            count++;
+        }
+        JsonObject json = new JsonObject().put(field, page.elements());
+        return first.size() > count
+                ? json.put("next", cursor.apply(first.get(count - 1)).toString())
                 : json;
     }
 
     /** Returns false if the element must start the next page. The first element is always added. */
-    public boolean add(JsonObject element) {
+    public boolean add(Object element) {
         long bytes = JsonEncoder.heapBytes(element);
         encodedBytes += JsonEncoder.length(element);
         // The second half is for the rest of the response, and keeps a page well below the limit.
