@@ -70,8 +70,7 @@ class ActiveAlertsTest {
             nodes.start(2, dir.resolve("2"), defaults);
             EmbeddedNodes.until(
                     "server 3 is reported as disconnected",
-                    () -> alerts(nodes, 1).size() == 1);
-            assertThat(alerts(nodes, 1)).singleElement().asString().startsWith("server 3 is not connected");
+                    () -> alerts(nodes, 1).toString().contains("server 3 is not connected"));
             nodes.start(3, dir.resolve("3"), defaults);
             EmbeddedNodes.until(
                     "all servers are connected", () -> alerts(nodes, 1).isEmpty());

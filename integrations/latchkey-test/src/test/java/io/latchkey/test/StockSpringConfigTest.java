@@ -222,7 +222,7 @@ class StockSpringConfigTest {
         for (Object source : new JsonObject(response.body()).getJsonArray("propertySources")) {
             JsonObject each = (JsonObject) source;
             if (each.getString("name").equals("latchkey:alike files")) {
-                properties.putAll(each.getJsonObject("source").getMap());
+                each.getJsonObject("source").getMap().forEach((name, value) -> properties.put(name, value.toString()));
             }
         }
         assertThat(properties).isEqualTo(expected);

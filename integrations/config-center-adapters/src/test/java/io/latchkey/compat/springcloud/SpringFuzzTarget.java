@@ -16,7 +16,7 @@ import java.util.Objects;
 public final class SpringFuzzTarget {
     private static final String YAML = """
             spring.profiles: {include: [eu], group: {prod: "db, mq"}}
-            hosts: [a, "${text}"]
+            hosts: [a, "${other:b}"]
             text: "${hosts[0]} ${none:${hosts[1]}} \\\\${x}"
             ---
             spring.config.activate: {on-profile: "prod & !(eu | us), db", on-cloud-platform: kubernetes}
@@ -24,7 +24,7 @@ public final class SpringFuzzTarget {
             """;
     private static final String PROPERTIES = """
             spring.profiles.include=eu
-            text=${a:b} ${${text}} \\\\${x}
+            text=${a:b} ${${a:key}} \\\\${x}
             #---
             spring.config.activate.on-profile=eu | us
             list[]=1,2
