@@ -248,7 +248,7 @@ final class MemoryHarness implements AutoCloseable {
             assertThat(accounts).extracting(account -> account.group(1)).containsAll(buffers);
             for (MatchResult account : accounts) {
                 String name = account.group(1);
-                long bytes = Long.parseLong(account.group(2));
+                double bytes = Double.parseDouble(account.group(2));
                 long allowed = name.equals("httpClients") ? 1 << 16 : buffers.contains(name) ? 0 : Long.MAX_VALUE;
                 if (bytes < 0 || bytes > allowed) {
                     charged.add(account.group());
