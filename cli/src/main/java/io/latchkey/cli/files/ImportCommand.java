@@ -122,6 +122,13 @@ public final class ImportCommand extends ApiCommand {
     private @Nullable URI released;
 
     @Option(
+            names = "--keep-order",
+            description =
+                    "Store the items of each Apollo namespace in one file, in their order. Use it for applications"
+                            + " that set apollo.property.order.enable.")
+    private boolean keepOrder;
+
+    @Option(
             names = "--on-conflict",
             paramLabel = "skip|overwrite|abort",
             description =
@@ -157,6 +164,10 @@ public final class ImportCommand extends ApiCommand {
             return publish(spring.read(Path.of(namespace), prefix, options.check(), this::printNote));
         } else if (spring.hasSearchPaths()) {
             throw usageError("--search-paths requires --from spring");
+        } else if (split.isSpecified() && keepOrder) {
+            throw usageError(
+                    "--split creates keys, which are sorted by name; to keep the order, publish the file as one"
+                            + " key with 'latchkey put'");
         } else if (split.isSpecified()) {
             return publish(List.of(splitFile()));
         }
@@ -278,7 +289,7 @@ public final class ImportCommand extends ApiCommand {
         } else {
             chosen = new ApolloReleases(released).released(chosen, this::printNote);
         }
-        return choice.toImportBatches(chosen);
+        return choice.toImportBatches(chosen, keepOrder);
     }
 
     private static void rejectOverridingKeys(ImportBatch batch, RemoteValues live) {

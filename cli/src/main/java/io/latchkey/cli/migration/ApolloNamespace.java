@@ -65,7 +65,7 @@ public record ApolloNamespace(
                 : base + (isInDefaultCluster() ? "" : "-" + cluster) + (name.equals(APPLICATION) ? "" : "+" + name);
     }
 
-    ImportBatch toImportBatch(String namespace) {
+    ImportBatch toImportBatch(String namespace, boolean keepOrder) {
         KeyName to = KeyName.parsePrefix(namespace);
         if (ApolloItems.isDocument(name)) {
             SortedMap<String, byte[]> document = new TreeMap<>();
@@ -77,7 +77,7 @@ public record ApolloNamespace(
             return new ImportBatch(to, document, document.size(), List.of(), Map.of())
                     .withDescriptions(text == null || comment == null ? Map.of() : Map.of(name, comment));
         }
-        ItemKeys keys = ItemKeys.of(items.values());
+        ItemKeys keys = ItemKeys.of(items.values(), keepOrder);
         List<String> remarks = new ArrayList<>();
         if (!keys.inFile().isEmpty()) {
             remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
@@ -134,7 +134,7 @@ public record ApolloNamespace(
         /** Applications do not receive the line break of such a value. */
         private static final Pattern LINE = Pattern.compile("[^\\r\\n]*[\\r\\n]+");
 
-        static ItemKeys of(Map<String, String> items) {
+        static ItemKeys of(Map<String, String> items, boolean keepOrder) {
             List<String> leftOut = items.keySet().stream()
                     .filter(name -> FILE_DIRECTIVES
                             .matcher(name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
@@ -143,7 +143,8 @@ public record ApolloNamespace(
             Set<String> routes = RouteMaps.reorderedBySorting(items);
             // A list is read as a whole, either from the file or from keys.
             Set<String> lists = items.entrySet().stream()
-                    .filter(item -> !isKey(item.getKey(), item.getValue())
+                    .filter(item -> keepOrder
+                            || !isKey(item.getKey(), item.getValue())
                             || routes.stream().anyMatch(item.getKey()::startsWith))
                     .map(item -> list(item.getKey()))
                     .collect(Collectors.toSet());

@@ -84,8 +84,12 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String prefix, String 
         return true;
     }
 
-    /** Maps each namespace to the one in which its applications look for it. */
-    public List<ImportBatch> toImportBatches(List<ApolloNamespace> chosen) {
+    /**
+     * Maps each namespace to the one in which its applications look for it.
+     *
+     * @param keepOrder whether all items go into one file, instead of only those that keys cannot represent
+     */
+    public List<ImportBatch> toImportBatches(List<ApolloNamespace> chosen, boolean keepOrder) {
         Map<String, ApolloNamespace> byPlace = new TreeMap<>();
         for (ApolloNamespace each : chosen) {
             String place = targetOf(each);
@@ -98,7 +102,7 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String prefix, String 
             }
         }
         return byPlace.entrySet().stream()
-                .map(each -> each.getValue().toImportBatch(each.getKey()))
+                .map(each -> each.getValue().toImportBatch(each.getKey(), keepOrder))
                 .toList();
     }
 

@@ -50,7 +50,7 @@ class NacosApolloExportTest {
         assertThat(ApolloExport.isExport(files)).isTrue();
         ApolloNamespaceFilter filter = new ApolloNamespaceFilter(to, path, environment);
         Map<String, Map<String, String>> found = new TreeMap<>();
-        filter.toImportBatches(filter.select(ApolloExport.read(files, warnings::add), warnings::add))
+        filter.toImportBatches(filter.select(ApolloExport.read(files, warnings::add), warnings::add), false)
                 .forEach(each -> found.put(each.to().toString(), values(each)));
         return found;
     }
@@ -89,9 +89,21 @@ class NacosApolloExportTest {
                         """);
         ImportBatch batch = ApolloExport.read(files("application.properties", export), warnings::add)
                 .getFirst()
-                .toImportBatch("shop");
+                .toImportBatch("shop", false);
         assertThat(ApolloNamespace.overridingKeys(batch, Set.of("short.api", "apart.users")))
                 .containsExactly("short.api");
+    }
+
+    @Test
+    void items_keep_their_order_on_request() {
+        ApolloNamespace namespace = ApolloExport.read(
+                        files("application.properties", items("sources.primary", "a", "sources.backup", "b")),
+                        warnings::add)
+                .getFirst();
+
+        assertThat(namespace.toImportBatch("shop", true).values())
+                .containsOnlyKeys("application.properties")
+                .containsEntry("application.properties", "sources.primary=a\nsources.backup=b\n".getBytes(UTF_8));
     }
 
     @Test
@@ -155,7 +167,7 @@ class NacosApolloExportTest {
         Map<String, String> items = new TreeMap<>(odd);
         items.putAll(
                 Map.of("greeting", "hello", "text", "a\nb\n", "routes[x]", "1", "empty", "", "spring.profiles", "x"));
-        ApolloNamespace.ItemKeys keys = ApolloNamespace.ItemKeys.of(items);
+        ApolloNamespace.ItemKeys keys = ApolloNamespace.ItemKeys.of(items, false);
         assertThat(keys.values())
                 .containsOnlyKeys("greeting", "text", "empty", "a b=c:#!", ApolloNamespace.ItemKeys.FILE);
         assertThat(keys.leftOut()).containsExactly("spring.profiles");
