@@ -1,10 +1,10 @@
 // Application shell: navigation, search, cluster health and toasts.
-import { html, render, useEffect, useState } from '../vendor/ui.js';
+import { html, render, useEffect } from '../vendor/ui.js';
 import { Account } from './components/account.js';
 import { AdminKeyPrompt } from './components/admin-key-prompt.js';
 import { HealthBadge } from './components/health-badge.js';
 import { Icon } from './components/icon.js';
-import { reportLoadFailure } from './components/lazy.js';
+import { lazy } from './components/lazy.js';
 import { OutdatedWarning } from './components/outdated.js';
 import { Popup } from './components/popup.js';
 import { Preferences } from './components/preferences.js';
@@ -37,20 +37,12 @@ function Navigation({ page }) {
   </nav>`;
 }
 
-/** Returns the page component, or null while it is loading. */
-function usePage(name) {
-  const [got, setGot] = useState(/** @type {{name: string, Page: any}|null} */ (null));
-  const known = Object.hasOwn(PAGES, name);
-  useEffect(() => {
-    if (known) PAGES[name]().then(Page => setGot({ name, Page }), reportLoadFailure);
-  }, [name]);
-  if (!known) return NotFoundPage;
-  return got && got.name === name ? got.Page : null;
-}
+const PageSkeleton = () => html`<div class="page"><${Skeleton} /></div>`;
+const LAZY_PAGES = new Map(Object.entries(PAGES).map(([name, load]) => [name, lazy(load, PageSkeleton)]));
 
 function App() {
   const page = FORMER[route.value.page] ?? route.value.page;
-  const Page = usePage(page);
+  const Page = LAZY_PAGES.get(page) ?? NotFoundPage;
   useEffect(() => { watchCluster(); }, [signInNeeded.value]);
   const { level, word } = health.value;
   return html`
@@ -64,7 +56,7 @@ function App() {
       <${Popup} id="choices" icon="settings" label=${t('choices')}><${Preferences} /></${Popup}>
     </header>
     <main id="content" tabindex="0">
-      ${Page ? html`<${Page} />` : html`<div class="page"><${Skeleton} /></div>`}
+      <${Page} />
     </main>
     ${/* at the bottom, to avoid a layout shift under the pointer */
       level === 'bad' ? html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>` : html`<${OutdatedWarning} foot />`}

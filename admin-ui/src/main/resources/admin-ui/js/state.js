@@ -85,7 +85,10 @@ export function toast(text, kind = 'ok') {
 export const cluster = signal(/** @type {any} */ (null));
 export const clusterError = signal(/** @type {Error|null} */ (null));
 
-export const health = computed(() => clusterHealth(cluster.value, clusterError.value));
+/** Whether the response is so late that the last status may no longer be true. */
+const overdue = signal(false);
+
+export const health = computed(() => clusterHealth(overdue.value ? null : cluster.value, clusterError.value));
 
 /** The last known leader. Servers briefly report no leader during an election. */
 let leader = 0;
@@ -107,8 +110,11 @@ export async function watchCluster() {
   clearTimeout(timer);
   if (document.hidden || signInNeeded.value) return;
   const sequence = ++asked;
+  timer = setTimeout(() => (overdue.value = true), ASK_MS);
   const [status, error] = await api.cluster().then(answer => [answer, null], e => [null, e]);
   if (sequence !== asked) return;
+  clearTimeout(timer);
+  overdue.value = false;
   if (status) {
     announceNewLeader(status);
     cluster.value = status;

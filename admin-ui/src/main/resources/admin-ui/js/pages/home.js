@@ -24,8 +24,9 @@ function HealthHeading({ status }) {
   const { level, word, values } = health.value;
   const members = status.servers.filter(s => s.kind !== 'NONE');
   const up = members.filter(s => stateOf(s) === 'up').length;
-  const text = level === 'bad' ? t(`health.${word}`, values) : t('home.servers', { up: formatNumber(up), all: formatNumber(members.length) });
-  return html`<h1 class="verdict ${level}"><${Icon} name=${ICONS[level]} /><span>${text}${level !== 'bad' && status.leader > 0
+  const unknown = level === 'bad' || word === 'asking';
+  const text = unknown ? t(`health.${word}`, values) : t('home.servers', { up: formatNumber(up), all: formatNumber(members.length) });
+  return html`<h1 class="verdict ${level}"><${Icon} name=${ICONS[level]} /><span>${text}${!unknown && status.leader > 0
     && t('home.leads', { id: status.leader })}</span></h1>`;
 }
 

@@ -170,4 +170,18 @@ class TrueClaimsIT extends BrowserTestBase {
         }
         browser.see("h1", "3 of 3 servers up to date");
     }
+
+    @Test
+    void home_withdraws_its_status_as_soon_as_its_own_server_is_late() throws Exception {
+        int follower = cluster.leader() % 3 + 1;
+        browser.open(address(follower, "home"));
+        browser.see("h1", "3 of 3 servers up to date");
+        cluster.freeze(follower);
+        try {
+            browser.see("h1", "Checking…");
+        } finally {
+            cluster.thaw(follower);
+        }
+        browser.see("h1", "3 of 3 servers up to date");
+    }
 }

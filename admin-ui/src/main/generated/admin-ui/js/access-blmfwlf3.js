@@ -1,4 +1,4 @@
-import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as de,ac as ue,t as s,df as B,r as x,dg as me,R as pe,E,dh as _,l as R,cD as be,di as M,dj as ve,m as V,dk as ke,aI as fe,dl as ge,M as h,Z as A,cL as y,dm as U,dn as he,k as we,dp as ye,V as Ce,ao as C,j as Se,a4 as S,dq as G,dr as xe,ds as N,c1 as T,dt as Re,G as f,du as Te,dv as De,dw as Oe,at as z,a8 as j,dx as Pe,dy as qe,dz as Ee,dA as Me,dB as H,dC as Ae,dD as Ue,dE as Ne,dF as je,b5 as Ie,dG as Fe,dH as Le,dI as Be,dJ as _e,dK as Ve,dL as Ge,e as K,c0 as ze,b$ as J,dM as He,dN as Ke,dO as Je}from"./app.js";import"../vendor/diff.js";function D({title:e,columns:n,rows:t,empty:o}){const l=de(t);return t.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
+import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as de,ac as ue,t as s,df as B,r as x,dg as me,R as pe,E,dh as _,l as R,cD as be,di as M,dj as ve,m as V,dk as ke,aI as fe,dl as ge,M as h,Z as A,cL as y,dm as U,dn as he,k as we,dp as ye,V as Ce,ao as C,j as Se,a4 as S,dq as G,dr as xe,ds as N,c1 as T,G as f,dt as Re,du as Te,dv as De,dw as Oe,at as z,a8 as j,dx as Pe,dy as qe,dz as H,dA as Ee,dB as Me,dC as Ae,dD as Ue,dE as Ne,dF as je,b5 as Ie,dG as Fe,dH as Le,dI as Be,dJ as _e,dK as Ve,dL as Ge,e as K,c0 as ze,b$ as J,dM as He,dN as Ke,dO as Je}from"./app.js";import"../vendor/diff.js";function D({title:e,columns:n,rows:t,empty:o}){const l=de(t);return t.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
     <thead><tr>${n.map(c=>a`<th scope="col">${c?s(`access.${c}`):a`<span class="unseen">${s("access.actions")}</span>`}</th>`)}</tr></thead>
     <tbody>${l.rows.map(({key:c,cells:[$,...m]})=>a`<tr key=${c}><th scope="row">${$}</th>
       ${m.map(r=>a`<td>${r}</td>`)}</tr>`)}</tbody>
@@ -38,7 +38,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     <p class="quiet">${s("why.hint")}</p>
     <div role="status">${l?a`<div class="banner bad">${l.message}</div>`:e&&a`
       <div class="banner ${e.allowed?"ok":"bad"}"><strong>${s(e.allowed?"why.yes":"why.no")}</strong>
-        <span>${e.because}</span></div>`}</div>`}const ne=["config","locks","tree","cluster"];function us({area:e,rules:n}){const t=De(n).filter(o=>o.area===e&&o.names.length).reverse();return t.length?a`${t.map(({verb:o,names:l})=>a`<div>${s(`why.${e==="locks"&&o==="write"?"lock":o}`)}${" "}<span class="mono quiet">${l.every(Boolean)?l.join(", "):e==="cluster"?"":s("access.everything")}</span></div>`)}`:a`<span class="quiet">–</span>`}function ms({roles:e,onChanged:n}){const[t,o]=g(null),l=()=>o(null),c=()=>{l(),n()},$=async()=>{await Te(t?.role.name),h(s("roles.removed",{name:t?.role.name}))},m=r=>({key:r.name,cells:[a`<span class="whole">${r.name}</span>`,...ne.map(p=>a`<${us} area=${p} rules=${r.rules} />`),r.builtIn?a`<span class="quiet">${s("roles.fixed")}</span>`:a`<div class="row-actions">
+        <span>${e.because}</span></div>`}</div>`}const ne=["config","locks","tree","cluster"];function us({area:e,rules:n}){const t=Te(n).filter(o=>o.area===e&&o.names.length).reverse();return t.length?a`${t.map(({verb:o,names:l})=>a`<div>${s(`why.${e==="locks"&&o==="write"?"lock":o}`)}${" "}<span class="mono quiet">${l.every(Boolean)?l.join(", "):e==="cluster"?"":s("access.everything")}</span></div>`)}`:a`<span class="quiet">–</span>`}function ms({roles:e,onChanged:n}){const[t,o]=g(null),l=()=>o(null),c=()=>{l(),n()},$=async()=>{await Re(t?.role.name),h(s("roles.removed",{name:t?.role.name}))},m=r=>({key:r.name,cells:[a`<span class="whole">${r.name}</span>`,...ne.map(p=>a`<${us} area=${p} rules=${r.rules} />`),r.builtIn?a`<span class="quiet">${s("roles.fixed")}</span>`:a`<div class="row-actions">
       <${w} name="edit" of=${r.name} onClick=${()=>o({kind:"edit",role:r})} />
       ${r.name!==G&&a`<${w} name="remove" of=${r.name} danger onClick=${()=>o({kind:"remove",role:r})} />`}</div>`]});return a`
     <div class="heading"><h2>${s("access.roles")}</h2>
@@ -50,7 +50,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     ${t?.kind==="remove"&&a`<${S} title=${s("roles.remove",{name:t.role.name})} danger
       text=${s("roles.remove.text")} go=${s("access.remove")} act=${$} onClose=${c} />`}`}function ps({role:e,names:n,onClose:t,onDone:o}){const[l,c]=g(e?.rules.join(`
 `)??""),$=xe(N(l)),m=T(),r=u=>{if(!u.target.value)return;const b=`config:${u.target.value}`;c([...new Set([...N(l),`read ${b}`,`write ${b}`])].join(`
-`))},{submit:p,busy:k,error:i}=C(async u=>{const b=e?.name??u.target.elements.name.value.trim();if(!e&&n.includes(b))throw new Error(s("roles.taken",{name:b}));await Re(b,N(l),e?.version??0),h(s("roles.kept",{name:b}))},o);return a`<${f} small title=${e?.name??s("roles.new")} onClose=${t}>
+`))},{submit:p,busy:k,error:i}=C(async u=>{const b=e?.name??u.target.elements.name.value.trim();if(!e&&n.includes(b))throw new Error(s("roles.taken",{name:b}));await De(b,N(l),e?.version??0),h(s("roles.kept",{name:b}))},o);return a`<${f} small title=${e?.name??s("roles.new")} onClose=${t}>
     <form class="tight" onSubmit=${p}>
       ${e?.name===G&&a`<div class="banner warn">${s("roles.narrow")}</div>`}
       ${!e&&a`<label class="field"><span>${s("roles.name")}</span>
@@ -76,7 +76,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
       <select name="locks" value=${m} onChange=${i}>
         ${$.map(v=>a`<option value=${v}>${s(`tokens.locks.${v}`)}</option>`)}</select></label>
     ${m==="scope"&&b}
-    <details><summary>${s("tokens.roles.other")}</summary><${W} all=${t} /></details>`}const ks=15,fs={neverExpires:"true",unusedDays:"90",orphaned:"true"};function gs(e,n,t){const{[n]:o,...l}=e;return o?l:{...e,[n]:t}}function te({roles:e}){const n=T()?.map(d=>d.name)??[],t=z("lock","lock:").allowed,[o,l]=g({}),{answer:c,error:$,refresh:m}=j(()=>Pe(o),ks,[o]),[r,p]=g(null),k=()=>p(null),i=()=>{k(),m()},u=d=>{p({kind:"made",token:d}),m()},b=async d=>{await je(r?.token.id,d.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:r?.token.name}))},v=d=>({key:d.id,cells:[d.name,a`<span class="mono">${d.id}</span>`,Z(d.roles),a`${d.madeBy}${d.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y(d.madeMs),a`${d.expiresMs?y(d.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
+    <details><summary>${s("tokens.roles.other")}</summary><${W} all=${t} /></details>`}const ks=15,fs={neverExpires:"true",unusedDays:"90",orphaned:"true"};function gs(e,n,t){const{[n]:o,...l}=e;return o?l:{...e,[n]:t}}function te({roles:e}){const n=T()?.map(d=>d.name)??[],t=z("lock","lock:").allowed,[o,l]=g({}),{answer:c,error:$,refresh:m}=j(()=>qe(o),ks,[o]),[r,p]=g(null),k=()=>p(null),i=()=>{k(),m()},u=d=>{p({kind:"made",token:d}),m()},b=async d=>{await Me(r?.token.id,d.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:r?.token.name}))},v=d=>({key:d.id,cells:[d.name,a`<span class="mono">${d.id}</span>`,Z(d.roles),a`${d.madeBy}${d.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y(d.madeMs),a`${d.expiresMs?y(d.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
       ${d.expired&&a` <span class="badge warn">${s("tokens.expired")}</span>`}
       ${d.overlap&&a`<${ws} overlap=${d.overlap} />`}`,d.lastUsedMs?new Date(d.lastUsedMs).toISOString().slice(0,10):"–",a`<div class="row-actions">
       ${d.overlap&&a`<${w} name="endOverlap" of=${d.name} onClick=${()=>p({kind:"endOverlap",token:d})} />`}
@@ -94,7 +94,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     ${r?.kind==="rotate"&&a`<${ys} token=${r.token} onClose=${k} onRotated=${u} />`}
     ${r?.kind==="endOverlap"&&a`<${S} title=${s("tokens.endOverlap",{name:r.token.name})} danger
       text=${s(r.token.overlap.inUse?"tokens.endOverlap.inUse":"tokens.endOverlap.text")} go=${s("access.endOverlap")}
-      act=${()=>qe(r.token.id)} onClose=${i} />`}
+      act=${()=>Pe(r.token.id)} onClose=${i} />`}
     ${r?.kind==="made"&&a`<${xs} token=${r.token} onClose=${k} />`}
     ${r?.kind==="revoke"&&a`<${S} title=${s("tokens.revoke",{name:r.token.name})} danger
       text=${s("tokens.revoke.text")} go=${s("access.revoke")} act=${b} onClose=${i}>
@@ -105,7 +105,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     <form onSubmit=${o}>
       <p>${s("tokens.rotate.text")}</p>
       <label class="field"><span>${s("tokens.overlap")}</span>
-        <select name="overlap">${Ne.map($=>a`<option value=${$} selected=${$===24}>
+        <select name="overlap">${Ee.map($=>a`<option value=${$} selected=${$===24}>
           ${$?s("tokens.overlap.hours",{n:$}):s("tokens.overlap.none")}</option>`)}</select></label>
       <label class="field"><span>${s("tokens.life")}</span>
         <select name="life"><option value="same">${s("tokens.life.same")}</option>
@@ -116,7 +116,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
         <button class="primary" type="submit" disabled=${l}>${s("access.rotate")}</button>
       </div>
     </form>
-  </${f}>`}function Cs({grantable:e,onClose:n,onMade:t}){const[o,l]=g(""),{submit:c,busy:$,error:m}=C(r=>{const{name:p,life:k}=r.target.elements;return Ee(Me(p.value,bs(r.target),Number(k.value)))},t);return a`<${f} small title=${s("tokens.new")} onClose=${n}>
+  </${f}>`}function Cs({grantable:e,onClose:n,onMade:t}){const[o,l]=g(""),{submit:c,busy:$,error:m}=C(r=>{const{name:p,life:k}=r.target.elements;return Ne(je(p.value,bs(r.target),Number(k.value)))},t);return a`<${f} small title=${s("tokens.new")} onClose=${n}>
     <form onSubmit=${c}>
       <label class="field"><span>${s("tokens.name")}</span>
         <input name="name" required maxlength="100" autocomplete="off" onInput=${r=>l(r.target.value)} /></label>
@@ -140,7 +140,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
       <div class="actions"><button class="primary" type="submit">${s("tokens.done")}</button></div>
     </form>
   </${f}>`}const le=e=>e.rollouts.filter(n=>n.namespace!==void 0);function F({user:e}){if(!e?.rollouts?.length)return null;const n=e.rollouts.map(({namespace:t,number:o})=>t===void 0?s("users.rollouts.hidden"):`${t} #${o}`);return a`<p>${s("users.rollouts",{names:n.join(", ")})}</p>
-    ${le(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function L(e,n){if(!e.elements.abortRollouts?.checked)return;const t=await Promise.allSettled(le(n).map(({namespace:o,number:l})=>Ie(o,l,"abort",{})));for(const o of t)if(o.status==="rejected")throw o.reason}const Rs=15,Ts=e=>`${R("access","audit")}?who=${encodeURIComponent(e)}`;function Ds({roles:e}){T();const{answer:n,error:t,refresh:o}=j(Fe,Rs),[l,c]=g(null),$=()=>c(null),m=()=>{$(),o()},r=async i=>{await Ge(l?.user.name,re(i.target)),await L(i.target,l?.user),h(s("users.removed",{name:l?.user.name}))},p=i=>i.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(i.hasPassword?"users.active":"users.nopassword"),k=i=>({key:i.name,cells:[i.name,Z(i.roles),a`${p(i)}${i.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:i.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${Ts(i.name)} aria-label=${s("users.did.of",{name:i.name})}>${s("users.did")}</a>
+    ${le(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function L(e,n){if(!e.elements.abortRollouts?.checked)return;const t=await Promise.allSettled(le(n).map(({namespace:o,number:l})=>Ie(o,l,"abort",{})));for(const o of t)if(o.status==="rejected")throw o.reason}const Rs=15,Ts=e=>`${R("access","audit")}?who=${encodeURIComponent(e)}`;function Ds({roles:e}){T();const{answer:n,error:t,refresh:o}=j(Fe,Rs),[l,c]=g(null),$=()=>c(null),m=()=>{$(),o()},r=async i=>{await Be(l?.user.name,re(i.target)),await L(i.target,l?.user),h(s("users.removed",{name:l?.user.name}))},p=i=>i.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(i.hasPassword?"users.active":"users.nopassword"),k=i=>({key:i.name,cells:[i.name,Z(i.roles),a`${p(i)}${i.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:i.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${Ts(i.name)} aria-label=${s("users.did.of",{name:i.name})}>${s("users.did")}</a>
       <${w} name="edit" of=${i.name} onClick=${()=>c({kind:"edit",user:i})} />
       <${w} name="signout" of=${i.name} onClick=${()=>c({kind:"signout",user:i})} />
       <${w} name="remove" of=${i.name} danger onClick=${()=>c({kind:"remove",user:i})} /></div>`]});return a`
@@ -153,7 +153,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     ${l?.kind==="signout"&&a`<${Os} user=${l.user} all=${n?.users??[]} onClose=${$} onDone=${m} />`}
     ${l?.kind==="remove"&&a`<${S} title=${s("users.remove",{name:l.user.name})} danger
       text=${s("users.remove.text")} go=${s("access.remove")} act=${r} onClose=${m}><${ie} tokens=${l.user.tokens} /><${F} user=${l.user} /></${S}>`}`}const ie=({tokens:e})=>e.length>0&&a`<p>${s("users.tokens",{names:e.map(n=>n.name).join(", ")})}</p>
-  ${["revoke","keep"].map(n=>a`<label><input name="tokens" type="radio" value=${n} required /> ${s(`users.tokens.${n}`)}</label>`)}`,re=e=>e.elements.tokens&&e.elements.tokens.value==="revoke";function Os({user:e,all:n,onClose:t,onDone:o}){const l=n.filter(r=>[e.name,...e.samePerson].includes(r.name)).flatMap(r=>r.tokens),{submit:c,busy:$,error:m}=C(async r=>{const{disable:p}=r.target.elements,{users:k}=await Ve(e.name,{withTokens:re(r.target),disable:p.checked});await L(r.target,e),h(s("users.signedout",{names:k.map(i=>i.name).join(", ")}))},o);return a`<${f} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
+  ${["revoke","keep"].map(n=>a`<label><input name="tokens" type="radio" value=${n} required /> ${s(`users.tokens.${n}`)}</label>`)}`,re=e=>e.elements.tokens&&e.elements.tokens.value==="revoke";function Os({user:e,all:n,onClose:t,onDone:o}){const l=n.filter(r=>[e.name,...e.samePerson].includes(r.name)).flatMap(r=>r.tokens),{submit:c,busy:$,error:m}=C(async r=>{const{disable:p}=r.target.elements,{users:k}=await Ge(e.name,{withTokens:re(r.target),disable:p.checked});await L(r.target,e),h(s("users.signedout",{names:k.map(i=>i.name).join(", ")}))},o);return a`<${f} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
     <form onSubmit=${c}>
       <p>${s("users.signout.text")}</p>
       <label><input name="disable" type="checkbox" /> ${s("users.signout.disable")}</label>
@@ -170,7 +170,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
     <option value="" selected=${!e.samePersonAs}>${s("users.sameas.found")}</option>
     <option value=${e.name} selected=${e.samePersonAs===e.name}>${s("users.sameas.nobody")}</option>
     ${n.filter(t=>t!==e.name).map(t=>a`<option value=${t} selected=${e.samePersonAs===t}>${t}</option>`)}
-  </select></label>`;function qs({user:e,names:n,roles:t,onClose:o,onDone:l}){const[c,$]=g(!e),m=T(),{submit:r,busy:p,error:k}=C(async i=>{const u=i.target,b=e?.name??u.elements.user.value.trim();if(!e&&n.includes(b))throw new Error(s("users.taken",{name:b}));await Le(b,{roles:Y(u),disabled:u.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:u.elements.same.value||null}:{},...c?{password:Be(u)}:{}}),await L(u,e),h(s("users.kept",{name:b}))},l);return a`<${f} small title=${e?.name??s("users.new")} onClose=${o}>
+  </select></label>`;function qs({user:e,names:n,roles:t,onClose:o,onDone:l}){const[c,$]=g(!e),m=T(),{submit:r,busy:p,error:k}=C(async i=>{const u=i.target,b=e?.name??u.elements.user.value.trim();if(!e&&n.includes(b))throw new Error(s("users.taken",{name:b}));await _e(b,{roles:Y(u),disabled:u.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:u.elements.same.value||null}:{},...c?{password:Ve(u)}:{}}),await L(u,e),h(s("users.kept",{name:b}))},l);return a`<${f} small title=${e?.name??s("users.new")} onClose=${o}>
     <form onSubmit=${r}>
       ${!e&&a`<label class="field"><span>${s("signin.name")}</span>
         <input name="user" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck=${!1} /></label>`}
@@ -181,7 +181,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
         <${F} user=${e} />
         <label><input name="fresh" type="checkbox" checked=${c} onChange=${i=>$(i.target.checked)} />
           ${" "}${s("users.fresh")}</label>`}
-      ${c&&a`<${_e} />`}
+      ${c&&a`<${Le} />`}
       ${k&&a`<div class="banner bad" role="alert">${k.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${o}>${s("cancel")}</button>
@@ -189,7 +189,7 @@ import{html as a,useState as g,useRef as $e}from"../vendor/ui.js";import{aa as d
       </div>
     </form>
   </${f}>`}const ce=["users","roles","tokens","why","audit"],Es=30;function Ms({shown:e}){return a`<nav class="row tabs" aria-label=${s("access.parts")}>${ce.map(n=>a`
-    <a href=${R("access",n)} aria-current=${n===e?"page":void 0}>${s(`access.${n}`)}</a>`)}</nav>`}function As(){const{answer:e,error:n,refresh:t}=j(He,Es);if(!e)return a`<${J} title=${s("nav.access")} error=${n} />`;const o=ce.find($=>$===x.value.rest[0])??"users",l=Ke(e.roles),c=Je(e.roles);return a`<div class="page">
+    <a href=${R("access",n)} aria-current=${n===e?"page":void 0}>${s(`access.${n}`)}</a>`)}</nav>`}function As(){const{answer:e,error:n,refresh:t}=j(Je,Es);if(!e)return a`<${J} title=${s("nav.access")} error=${n} />`;const o=ce.find($=>$===x.value.rest[0])??"users",l=He(e.roles),c=Ke(e.roles);return a`<div class="page">
     <h1>${s("nav.access")}</h1>
     <${Ms} shown=${o} />
     ${c.length>0&&a`<div class="banner warn" id="client-port" role="status">${s("port.open",{rules:c.join(", ")})}</div>`}
