@@ -2,7 +2,6 @@ package io.latchkey.cli.locks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
@@ -13,6 +12,8 @@ import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.locks.ForcedReleaseRequest;
+import io.latchkey.server.api.locks.ForcedReleaseResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -98,7 +99,7 @@ public final class LocksCommand extends ApiCommand {
     private final ScopeOption scope = new ScopeOption();
 
     @Mixin
-    private final ForcedReleaseRequest forcing = new ForcedReleaseRequest();
+    private final ForcedReleaseOptions forcing = new ForcedReleaseOptions();
 
     /** The last output of {@code --watch}. */
     private JsonNode shown = MissingNode.getInstance();
@@ -206,8 +207,8 @@ public final class LocksCommand extends ApiCommand {
                                     + " client would not notice otherwise."
                             : ""));
         }
-        JsonNode done = forcing.send(client(), locks.path(0), entry, !holds);
-        int others = done.path("otherHolders").asInt();
+        ForcedReleaseResponse done = forcing.send(client(), locks.path(0), entry, !holds);
+        long others = done.otherHolders();
         String text;
         if (!holds) {
             text = "removed " + who + " from the queue of " + name;
@@ -217,8 +218,7 @@ public final class LocksCommand extends ApiCommand {
         } else {
             text = "force-released " + name + "; the previous holder " + who + " may still be running";
         }
-        return new CommandResult(
-                done, text + (done.path("sessionClosed").asBoolean() ? "; its session was closed" : ""));
+        return new CommandResult(done, text + (done.sessionClosed() ? "; its session was closed" : ""));
     }
 
     private static List<JsonNode> entries(JsonNode locks, String side) {
@@ -422,7 +422,7 @@ public final class LocksCommand extends ApiCommand {
     }
 
     /** The options of {@code latchkey locks} that force-release a lock. */
-    private static final class ForcedReleaseRequest {
+    private static final class ForcedReleaseOptions {
         @Option(
                 names = "--force-release",
                 description = "Force-release the lock and notify its holder of the loss. Requires --reason.")
@@ -493,13 +493,16 @@ public final class LocksCommand extends ApiCommand {
                             ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name));
         }
 
-        JsonNode send(ApiClient client, JsonNode lock, JsonNode entry, boolean waiterOnly) throws InterruptedException {
-            ObjectNode body = ApiClient.object().put("reason", reason).put("waiterOnly", waiterOnly);
-            body.set("path", lock.path("path"));
-            body.set("entry", entry.path("entry"));
-            body.set("token", entry.path("token"));
+        ForcedReleaseResponse send(ApiClient client, JsonNode lock, JsonNode entry, boolean waiterOnly)
+                throws InterruptedException {
+            ForcedReleaseRequest body = new ForcedReleaseRequest(
+                    lock.path("path").asText(),
+                    entry.path("entry").asText(),
+                    entry.path("token").asText(),
+                    reason,
+                    waiterOnly);
             Map<String, String> by = Map.of("Latchkey-Author", KeyName.encode(author));
-            return adminKey.send(client, "POST", "/locks/forced-releases", by, body);
+            return adminKey.send(client, "POST", "/locks/forced-releases", by, body, ForcedReleaseResponse.class);
         }
     }
 }

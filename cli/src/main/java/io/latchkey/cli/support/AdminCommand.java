@@ -21,6 +21,26 @@ public abstract class AdminCommand extends ApiCommand {
         super(api);
     }
 
+    protected final <T extends Record> T get(String path, Class<T> type) throws InterruptedException {
+        return send("GET", path, Map.of(), null, type);
+    }
+
+    /** Queries one server, without failover. */
+    protected final <T extends Record> T get(URI node, String path, Class<T> type) throws InterruptedException {
+        return adminKey.send(client().only(node), "GET", path, Map.of(), null, type);
+    }
+
+    protected final <T extends Record> T send(String method, String path, @Nullable Record body, Class<T> type)
+            throws InterruptedException {
+        return send(method, path, Map.of(), body, type);
+    }
+
+    protected final <T extends Record> T send(
+            String method, String path, Map<String, String> headers, @Nullable Record body, Class<T> type)
+            throws InterruptedException {
+        return adminKey.send(client(), method, path, headers, body, type);
+    }
+
     protected final JsonNode queryNode(String path) throws InterruptedException {
         return send("GET", path, null);
     }

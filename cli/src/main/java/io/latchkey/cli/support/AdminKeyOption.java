@@ -20,6 +20,18 @@ public final class AdminKeyOption {
                     + " local server generated, if it is readable.")
     private @Nullable Path file;
 
+    /** Sends an administrative request, like {@link ApiClient#send}. */
+    public <T extends Record> T send(
+            ApiClient client,
+            String method,
+            String path,
+            Map<String, String> headers,
+            @Nullable Record body,
+            Class<T> type)
+            throws InterruptedException {
+        return Json.bind(send(client, method, path, headers, body), type);
+    }
+
     /** Sends an administrative request with a JSON body, like {@link ApiClient#send}. */
     public JsonNode send(
             ApiClient client, String method, String path, Map<String, String> headers, @Nullable Object body)

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiCall.Kind;
+import io.latchkey.server.api.JsonField;
+import io.latchkey.server.api.MessageType;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -108,6 +110,56 @@ public final class ApiClient {
             }
             return query.send();
         }
+    }
+
+    /** Returns the resource at a path under the API root. */
+    public <T extends Record> T get(String path, Class<T> type) throws InterruptedException {
+        return Json.bind(get(path), type);
+    }
+
+    /** Returns a paged list: the first page, with the elements of all pages. */
+    public <T extends Record> T getAll(String path, Class<T> type) throws InterruptedException {
+        return getUpTo(Integer.MAX_VALUE, path, type).page();
+    }
+
+    /** The start of a paged list, and whether more elements may follow. */
+    public record Listing<T extends Record>(
+            @JsonField(inline = true) T page,
+            @JsonField(omitEmpty = true) boolean more) {}
+
+    /** Like {@link #getAll}, but stops at a number of elements. */
+    public <T extends Record> Listing<T> getUpTo(int max, String path, Class<T> type) throws InterruptedException {
+        JsonNode all = getUpTo(max, path, MessageType.of(type).pagedField());
+        return new Listing<>(Json.bind(all, type), all.has("more"));
+    }
+
+    /** Sends a record as JSON, or no body if it is null. */
+    public <T extends Record> T send(String method, String path, @Nullable Record body, Class<T> type)
+            throws InterruptedException {
+        return send(method, path, Map.of(), body, type);
+    }
+
+    public <T extends Record> T send(
+            String method, String path, Map<String, String> headers, @Nullable Record body, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(sendJson(method, path, headers, body), type);
+    }
+
+    /** Sends raw bytes, such as a value. */
+    public <T extends Record> T sendBytes(
+            String method, String path, Map<String, String> headers, byte @Nullable [] body, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(send(method, path, headers, body), type);
+    }
+
+    public <T extends Record> T checkWrite(String path, Record body, Duration wait, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(checkWrite(path, Json.tree(body), wait), type);
+    }
+
+    public <T extends Record> T poll(String path, @Nullable Record body, Duration wait, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(poll(path, body == null ? null : Json.tree(body), wait), type);
     }
 
     /** Returns the JSON at a path under the API root. */

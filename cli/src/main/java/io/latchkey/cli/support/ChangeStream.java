@@ -289,6 +289,11 @@ public final class ChangeStream {
                 : "changes may have been missed";
     }
 
+    /** Returns the content of an event as its record. */
+    public static <T extends Record> T content(Event event, Class<T> type) {
+        return Json.bind(content(event), type);
+    }
+
     /** Returns the parsed content of an event. */
     public static JsonNode content(Event event) {
         try {

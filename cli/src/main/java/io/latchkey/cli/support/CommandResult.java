@@ -9,30 +9,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a command.
  *
- * @param json the JSON output, or null for none
+ * @param message the record for JSON output, or null for none
  * @param lines the human-readable output
  * @param notes additional messages for standard error
  * @param exitCode one of {@link ExitCode}
  */
-public record CommandResult(@Nullable JsonNode json, List<String> lines, List<String> notes, int exitCode) {
+public record CommandResult(@Nullable Object message, List<String> lines, List<String> notes, int exitCode) {
     /** A result with nothing left to print. */
     public static final CommandResult NONE = new CommandResult(null, List.of());
 
-    public CommandResult(@Nullable JsonNode json, List<String> lines) {
-        this(json, lines, List.of(), ExitCode.OK);
+    public CommandResult(@Nullable Object message, List<String> lines) {
+        this(message, lines, List.of(), ExitCode.OK);
     }
 
-    public CommandResult(@Nullable JsonNode json, String line) {
-        this(json, List.of(line));
+    public CommandResult(@Nullable Object message, String line) {
+        this(message, List.of(line));
     }
 
-    public CommandResult(JsonNode json, Table table) {
-        this(json, table.lines());
+    public CommandResult(Object message, Table table) {
+        this(message, table.lines());
+    }
+
+    public @Nullable JsonNode json() {
+        return message == null ? null : Json.tree(message);
     }
 
     public CommandResult withNote(String note) {
         return new CommandResult(
-                json, lines, Stream.concat(notes.stream(), Stream.of(note)).toList(), exitCode);
+                message, lines, Stream.concat(notes.stream(), Stream.of(note)).toList(), exitCode);
     }
 
     public CommandResult withNote(Optional<String> note) {
@@ -40,6 +44,6 @@ public record CommandResult(@Nullable JsonNode json, List<String> lines, List<St
     }
 
     public CommandResult with(int code) {
-        return new CommandResult(json, lines, notes, code);
+        return new CommandResult(message, lines, notes, code);
     }
 }

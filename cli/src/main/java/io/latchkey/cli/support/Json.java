@@ -10,9 +10,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.server.api.InvalidMessageException;
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.MessageType;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private static final Queue<Received> RECENT = new ArrayBlockingQueue<>(8);
+
+    private record Received(Record message, JsonNode document) {}
 
     /** Initialized on first use. */
     private static final class Binding {
@@ -41,9 +55,75 @@ public final class Json {
         return NODES.arrayNode();
     }
 
-    /** Converts a node, map, collection, scalar or null to a node. */
+    /**
+     * Converts a record, node, map, collection, scalar or null to a node. A recent response is converted to the document
+     * that the server sent, so that {@code -o json} includes the fields of a newer server.
+     */
     public static JsonNode tree(@Nullable Object value) {
-        return value instanceof JsonNode node ? node : mapper().valueToTree(value);
+        return switch (value) {
+            case null -> NODES.nullNode();
+            case JsonNode node -> node;
+            case Record message -> document(message);
+            case Map<?, ?> members -> {
+                ObjectNode object = NODES.objectNode();
+                members.forEach((name, member) -> object.set(String.valueOf(name), tree(member)));
+                yield object;
+            }
+            case Collection<?> elements -> {
+                ArrayNode array = array();
+                elements.forEach(element -> array.add(tree(element)));
+                yield array;
+            }
+            case String text -> NODES.textNode(text);
+            case Enum<?> constant -> NODES.textNode(constant.toString());
+            case Boolean flag -> NODES.booleanNode(flag);
+            case Integer number -> NODES.numberNode(number);
+            case Long number -> NODES.numberNode(number);
+            default -> mapper().valueToTree(value);
+        };
+    }
+
+    private static JsonNode document(Record message) {
+        for (Received received : RECENT) {
+            if (received.message() == message) {
+                return received.document();
+            }
+        }
+        return tree(MessageType.members(message));
+    }
+
+    /** Converts a server's document to its record. */
+    public static <T extends Record> T bind(JsonNode document, Class<T> type) {
+        try {
+            T message = MessageReader.response(plain(document), type);
+            while (!RECENT.offer(new Received(message, document))) {
+                RECENT.poll();
+            }
+            return message;
+        } catch (InvalidMessageException e) {
+            throw new CliException("unexpected response: " + e.getMessage()
+                    + "; check that the address is a Latchkey server, and that it is not older than this command");
+        }
+    }
+
+    /** Converts a node to maps, lists and scalars. */
+    public static @Nullable Object plain(JsonNode node) {
+        if (node.isObject()) {
+            Map<String, @Nullable Object> members = new LinkedHashMap<>();
+            for (Map.Entry<String, JsonNode> member : node.properties()) {
+                members.put(member.getKey(), plain(member.getValue()));
+            }
+            return members;
+        } else if (node.isArray()) {
+            List<@Nullable Object> elements = new ArrayList<>(node.size());
+            for (JsonNode element : node) {
+                elements.add(plain(element));
+            }
+            return elements;
+        } else if (node.isNumber()) {
+            return node.numberValue();
+        }
+        return node.isBoolean() ? (Object) node.booleanValue() : node.textValue();
     }
 
     /** Returns the first value in the text, or a missing node if it is blank, like {@link ObjectMapper#readTree}. */

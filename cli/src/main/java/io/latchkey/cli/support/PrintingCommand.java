@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import picocli.CommandLine.Option;
 
@@ -34,21 +33,21 @@ public abstract class PrintingCommand extends ClientCommand {
     protected final int print(CommandResult response) {
         if (!asJson()) {
             response.lines().forEach(out()::println);
-        } else if (response.json() != null) {
-            printJson(response.json());
+        } else if (response.message() != null) {
+            printJson(response.message());
         }
         out().flush(); // Flush before the notes that follow.
         response.notes().forEach(this::printNote);
         return response.exitCode();
     }
 
-    protected final void printJson(JsonNode value) {
-        out().printlnExact(Json.pretty(ValueOutput.filter(spec().commandLine(), value)));
+    protected final void printJson(Object value) {
+        out().printlnExact(Json.pretty(ValueOutput.filter(spec().commandLine(), Json.tree(value))));
     }
 
     /** Prints one event of a stream as a line of JSON. */
-    protected final void printJsonLine(JsonNode value) {
-        out().printlnExact(Json.compact(value));
+    protected final void printJsonLine(Object value) {
+        out().printlnExact(Json.compact(Json.tree(value)));
     }
 
     /** Prints a value, adding a final line feed if it is missing. */

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats rows in aligned columns. Cells are measured as {@link CommandOutput} prints them. */
 public final class Table {
@@ -111,6 +112,11 @@ public final class Table {
         return millis.asLong() == 0 ? "" : time(millis.asLong());
     }
 
+    /** Formats epoch milliseconds as local time, or returns an empty string for null or 0. */
+    public static String optionalTime(@Nullable Long millis) {
+        return millis == null || millis == 0 ? "" : time(millis);
+    }
+
     /** Formats epoch milliseconds as local time. */
     public static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
@@ -118,7 +124,12 @@ public final class Table {
 
     /** Formats a zxid as a decimal epoch and counter. */
     public static String zxid(JsonNode value) {
-        long zxid = value.asLong();
+        return zxid(Long.toString(value.asLong()));
+    }
+
+    /** Formats a zxid as a decimal epoch and counter, or returns an empty string for null or 0. */
+    public static String zxid(@Nullable String decimal) {
+        long zxid = decimal == null ? 0 : Long.parseLong(decimal);
         return zxid == 0 ? "" : (zxid >>> 32) + ":" + (zxid & 0xffffffffL);
     }
 }

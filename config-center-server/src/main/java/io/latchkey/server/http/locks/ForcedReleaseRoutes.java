@@ -2,11 +2,14 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.locks.ForcedReleaseList;
+import io.latchkey.server.api.locks.ForcedReleaseRecord;
+import io.latchkey.server.api.locks.ForcedReleaseRequest;
+import io.latchkey.server.api.locks.ForcedReleaseResponse;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -17,10 +20,7 @@ import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Set;
 
 /** Endpoints that force-release locks and list past forced releases. */
 public record ForcedReleaseRoutes(HttpLoopContext loop) {
@@ -28,7 +28,6 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
     private static final String LIMIT = "limit";
     private static final int LIMIT_DEFAULT = 100;
     private static final int REASON_MAX = 500;
-    private static final Set<String> FIELDS = Set.of("path", "entry", "token", "reason", "waiterOnly");
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -40,30 +39,27 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
     private void list(ApiRequest request) {
         int limit = request.query(LIMIT, LIMIT_DEFAULT, 1, ForcedReleases.RETAINED_MAX);
         loop.readInBackground(request, tree -> {
-            JsonArray array = ApiJson.array(
+            return ApiResponse.ok(new ForcedReleaseList(ApiJson.list(
                     ForcedReleases.newest(tree, ForcedReleases.RETAINED_MAX).stream()
                             .filter(done ->
                                     request.caller().canRead(done.what().order().path()))
                             .limit(limit),
-                    done -> json(done));
-            return ApiResponse.ok(new JsonObject().put("forcedReleases", array));
+                    ForcedReleaseRoutes::describe)));
         });
     }
 
     private void release(ApiRequest request) {
-        JsonObject body = request.json(FIELDS);
+        ForcedReleaseRequest body = request.body(ForcedReleaseRequest.class);
         ForcedReleases.ReleaseRequest order = order(request, body);
-        boolean waiterOnly = BodyFields.isTrue(body, "waiterOnly");
         request.require(Action.ADMINISTER, Resource.path(order.path()));
         loop.requireServing();
         ForcedReleases.Requester by = new ForcedReleases.Requester(
                 request.caller().caller(), session -> requireMayClose(request.caller(), session));
-        request.respond(loop.withTimeout(new ForcedReleases(loop.view()).perform(order, waiterOnly, by))
+        request.respond(loop.withTimeout(new ForcedReleases(loop.view()).perform(order, body.waiterOnly(), by))
                 .map(outcome -> {
                     loop.reads().beforeExpose(outcome.done().zxid());
-                    return ApiResponse.ok(json(outcome.done())
-                            .put("sessionClosed", outcome.sessionClosed())
-                            .put("otherHolders", outcome.otherHolders()));
+                    return ApiResponse.ok(new ForcedReleaseResponse(
+                            describe(outcome.done()), outcome.sessionClosed(), outcome.otherHolders()));
                 }));
     }
 
@@ -79,8 +75,8 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         }
     }
 
-    static String reason(JsonObject json) {
-        String reason = BodyFields.text(json, "reason").strip();
+    static String reason(String text) {
+        String reason = text.strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
             throw ProblemException.badRequest(
                     "\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
@@ -88,12 +84,12 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         return reason;
     }
 
-    private static ForcedReleases.ReleaseRequest order(ApiRequest request, JsonObject json) {
-        String reason = reason(json);
+    private static ForcedReleases.ReleaseRequest order(ApiRequest request, ForcedReleaseRequest body) {
+        String reason = reason(body.reason());
         return new ForcedReleases.ReleaseRequest(
-                BodyFields.text(json, "path"),
-                BodyFields.text(json, "entry"),
-                LockRoutes.token(json),
+                body.path(),
+                body.entry(),
+                LockRoutes.positiveToken(body.token()),
                 author(request),
                 request.caller().address(),
                 reason);
@@ -111,20 +107,20 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         return author;
     }
 
-    private static JsonObject json(ForcedRelease.Completed done) {
+    private static ForcedReleaseRecord describe(ForcedRelease.Completed done) {
         ForcedRelease what = done.what();
-        return new JsonObject()
-                .put("path", what.order().path())
-                .put("name", LockInspector.name(what.order().path()))
-                .put("entry", what.order().entry())
-                .put("token", ApiJson.zxid(what.order().token()))
-                .put("session", ApiJson.session(what.session()))
-                .put("owner", what.owner())
-                .put("held", what.held())
-                .put("author", what.order().author())
-                .put("from", what.order().from())
-                .put("reason", what.order().reason())
-                .put("zxid", ApiJson.zxid(done.zxid()))
-                .put("timeMs", done.timeMs());
+        return new ForcedReleaseRecord(
+                what.order().path(),
+                LockInspector.name(what.order().path()),
+                what.order().entry(),
+                ApiJson.zxid(what.order().token()),
+                ApiJson.session(what.session()),
+                what.owner(),
+                what.held(),
+                what.order().author(),
+                what.order().from(),
+                what.order().reason(),
+                ApiJson.zxid(done.zxid()),
+                done.timeMs());
     }
 }

@@ -49,7 +49,7 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
     private void clear(ApiRequest request) {
         JsonObject body = request.json(FIELDS);
         String prefix = BodyFields.text(body, "prefix").replaceFirst("/$", "");
-        String reason = ForcedReleaseRoutes.reason(body);
+        String reason = ForcedReleaseRoutes.reason(BodyFields.text(body, "reason"));
         String pattern = "/locks/" + prefix;
         if (prefix.length() > PREFIX_MAX || ZPath.problem(pattern) != null) {
             throw ProblemException.badRequest(

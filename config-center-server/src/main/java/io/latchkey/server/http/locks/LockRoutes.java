@@ -97,7 +97,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         String name = request.queue(kind.parameter);
         JsonObject body = BodyFields.of(request, RELEASE_FIELDS);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
-        long token = token(body);
+        long token = positiveToken(BodyFields.text(body, "token"));
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
         boolean seesOthers =
                 request.caller().isAllowed(Action.LOCK, kind.need().target().apply(request));
@@ -106,8 +106,8 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /** Returns the fencing token in the request body. */
-    static long token(JsonObject body) {
-        long token = token(BodyFields.text(body, "token"));
+    static long positiveToken(String text) {
+        long token = token(text);
         if (token == 0) {
             throw ProblemException.badRequest("\"token\" must be a positive fencing token, but is 0");
         }

@@ -55,15 +55,23 @@ public final class ApiJson {
     }
 
     /** Encodes each element, and charges it to the {@link ExpansionBudget}. */
-    public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
+    public static <T, E> List<E> list(Stream<T> all, Function<? super T, E> form) {
         boolean charged = ExpansionBudget.isActive();
-        List<Object> elements = new ArrayList<>();
+        List<E> elements = new ArrayList<>();
         all.forEachOrdered(each -> {
-            Object element = form.apply(each);
+            E element = form.apply(each);
             ExpansionBudget.charge(charged ? JsonEncoder.heapBytes(element) : 0);
             elements.add(element);
         });
-        return new JsonArray(elements);
+        return elements;
+    }
+
+    public static <T, E> List<E> list(Collection<T> all, Function<? super T, E> form) {
+        return list(all.stream(), form);
+    }
+
+    public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
+        return new JsonArray(list(all, form));
     }
 
     public static <T> JsonArray array(Collection<T> all, Function<? super T, ?> form) {

@@ -3,6 +3,7 @@ package io.latchkey.server.http.support;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.MessageReader;
 import io.latchkey.server.common.Cursor;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
@@ -47,6 +48,7 @@ public final class ApiRequest {
 
     private static final int AUTHOR_MAX = 200;
     private static final int COMMENT_MAX = 2_000;
+    private static final int SMALL_BODY_BYTES_MAX = 4_096;
 
     private static final Pattern RAW_TEXT = Pattern.compile("(?i)\\s*text/plain\\s*(;[^,]*)?");
 
@@ -372,6 +374,19 @@ public final class ApiRequest {
                     "the body is not valid UTF-8; send binary values with Content-Type: application/octet-stream");
         }
         return value;
+    }
+
+    /** Returns the JSON body as a record of {@code io.latchkey.server.api}. */
+    public <T extends Record> T body(Class<T> type) {
+        return MessageReader.request(json().getMap(), type);
+    }
+
+    /** Like {@link #body}, for a body without values or long lists. */
+    public <T extends Record> T smallBody(Class<T> type) {
+        if (context.body().length() > SMALL_BODY_BYTES_MAX) {
+            throw ProblemException.tooLarge("request body exceeds the limit of " + SMALL_BODY_BYTES_MAX + " bytes");
+        }
+        return body(type);
     }
 
     /** Returns the body as a JSON object. */

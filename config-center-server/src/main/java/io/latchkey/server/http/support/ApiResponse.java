@@ -21,6 +21,19 @@ public record ApiResponse(
         this(status, headers, JsonEncoder.encode(json));
     }
 
+    public ApiResponse(int status, Map<String, String> headers, Record message) {
+        this(status, headers, JsonEncoder.encode(message));
+    }
+
+    public static ApiResponse ok(Record message) {
+        return new ApiResponse(200, Map.of(), message);
+    }
+
+    /** Returns a key as JSON. */
+    public static ApiResponse entry(String tag, Record message) {
+        return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept"), message);
+    }
+
     public static ApiResponse ok(JsonObject json) {
         return new ApiResponse(200, Map.of(), json);
     }

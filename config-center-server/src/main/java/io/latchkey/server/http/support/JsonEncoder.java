@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.latchkey.server.api.MessageType;
 import io.latchkey.server.common.ExpansionBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures and encodes JSON responses, and charges them to the {@link ExpansionBudget}. */
 public final class JsonEncoder {
-    /** Vert.x's encoder holds three copies of its output, so longer JSON is written directly into its buffer. */
-    private static final int SHORT_BYTES = 64 << 10;
-
     private static final int SCALAR_LENGTH_MAX = 24;
     private static final int COLLECTION_BYTES = 150;
     private static final int MEMBER_BYTES = 72;
@@ -29,9 +27,7 @@ public final class JsonEncoder {
     public static Buffer encode(Object json) {
         long length = length(json);
         ExpansionBudget.charge(length);
-        if (length <= SHORT_BYTES) {
-            return Json.encodeToBuffer(json);
-        }
+        // Writes directly into the buffer, because Vert.x's encoder holds three copies of its output.
         Buffer buffer = Buffer.buffer(Math.toIntExact(length));
         try (JsonGenerator generator = JSON.createGenerator(new BufferStream(buffer))) {
             write(json, generator);
@@ -43,6 +39,8 @@ public final class JsonEncoder {
 
     private static @Nullable Object unwrap(@Nullable Object json) {
         return switch (json) {
+            case Record message -> MessageType.members(message);
+            case Enum<?> constant -> constant.toString();
             case JsonObject object -> object.getMap();
             case JsonArray array -> array.getList();
             case null, default -> json;
@@ -70,7 +68,9 @@ public final class JsonEncoder {
             case String text -> generator.writeString(text);
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);
-            case null, default -> generator.writeRawValue(Json.encode(value));
+            case Boolean flag -> generator.writeBoolean(flag);
+            case null -> generator.writeNull();
+            default -> generator.writeRawValue(Json.encode(value));
         }
     }
 

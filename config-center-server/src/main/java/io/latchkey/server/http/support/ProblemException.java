@@ -1,6 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.protocol.LostKeys;
+import io.latchkey.server.api.InvalidMessageException;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.ValidationIssue;
@@ -57,6 +58,7 @@ public final class ProblemException extends RuntimeException {
     public static ProblemException of(Throwable failure, boolean writing) {
         return switch (failure) {
             case ProblemException rejection -> rejection;
+            case InvalidMessageException _ -> badRequest(String.valueOf(failure.getMessage()));
             case ConfigWriteException rejection -> of(rejection);
             case AccessChangeException rejection
             when rejection.isMissing() -> notFound(String.valueOf(failure.getMessage()));

@@ -38,11 +38,11 @@ class ArchitecturePageTest {
     private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?");
 
     private record Source(String module, Path file, String text) {
-        /** Returns the package name without {@link #BASE}. */
+        /** Returns the package name without {@link #BASE}. The API's messages count as one package. */
         String packageName() {
             Path java = ROOT.resolve(module).resolve("src/main/java");
             String name = java.relativize(file.getParent()).toString().replace('/', '.');
-            return name.substring(BASE.length());
+            return name.substring(BASE.length()).replaceFirst("^(server\\.api)\\..*", "$1");
         }
     }
 
