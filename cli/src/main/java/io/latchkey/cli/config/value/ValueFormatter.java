@@ -1,7 +1,6 @@
 package io.latchkey.cli.config.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.OwnerOnlyFiles;
@@ -59,7 +58,7 @@ public final class ValueFormatter {
         List<String> before = lines(old);
         List<String> after = lines(now);
         return UnifiedDiffUtils.generateUnifiedDiff(
-                oldLabel, newLabel, before, DiffUtils.diff(before, after), CONTEXT_LINES);
+                oldLabel, newLabel, before, new LineDiff(before, after).patch(), CONTEXT_LINES);
     }
 
     /** Splits a text at LF and CRLF. A lone carriage return stays in its line, so that a diff shows it. */
