@@ -955,6 +955,7 @@ paths:
                     comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                     priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
                     dryRun: {type: boolean, default: false, description: Only report which connected instances would match}
+                    attempt: {type: string, maxLength: 100, description: "Idempotency key. While the gray release is active, a request with the same key, rules and values returns it instead of starting another"}
                     override: *override
                     changes:
                       type: array

@@ -64,7 +64,8 @@ export function useConfirmation(change, onResult) {
   const [form, setForm] = useState(change.form ?? {});
   const [override, setOverride] = useState(false);
   const [canaryRefused, setCanaryRefused] = useState(false);
-  const [attempts] = useState({});
+  // Both the user and the browser resend a request whose response was lost.
+  const [attempt] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join('-'));
   /** @param {Form} part */
   const update = part => {
     setForm({ ...form, ...part });
@@ -101,9 +102,7 @@ export function useConfirmation(change, onResult) {
     // Under review, the server never publishes a part of a request.
     const direct = !fromDraft || (splits && policy?.review);
     if (!asDraft && direct)
-      return restore
-        ? restore(signed, chosen)
-        : publish(ns, signed, chosen, { first, plan, attempts, user: intent.user });
+      return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan, attempt });
     const saved = await saveDrafts(ns, signed, chosen, { first, plan, replaced }).finally(refresh);
     if (asDraft) return saved;
     // The server publishes and removes a draft in one transaction, which is why the edits were saved to it.

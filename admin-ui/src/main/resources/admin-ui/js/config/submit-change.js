@@ -1,7 +1,6 @@
 // Sends a confirmed change to the endpoint that its form selects.
 import * as api from '../api.js';
 import { splitIntoReleases } from '../logic/plan.js';
-import { startGray } from './start-gray.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 /** A release, the number of a rollout or gray release, or drafts. @typedef {{zxid?: string, number?: number, changes?: any[], rollout?: number, gray?: number, drafts?: any[]}} Result */
@@ -32,9 +31,9 @@ export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replac
 }));
 
 /** @return {Promise<Result>} */
-export async function publish(ns, signed, steps, { first, plan, attempts, user }) {
+export async function publish(ns, signed, steps, { first, plan, attempt }) {
   if (plan) return { rollout: (await api.startRollout(ns, { ...plan, ...signed, changes: api.toChanges(steps) })).number };
-  if (first) return { gray: await startGray(ns, signed, { user, targets: first, steps }, attempts) };
+  if (first) return { gray: (await api.startGray(ns, { ...first, ...signed, attempt, changes: api.toChanges(steps) })).number };
   const parts = splitIntoReleases(steps);
   if (parts.length > 1) await api.preflight(ns, parts);
   return inParts(steps, part => api.publishRelease(ns, { ...signed, changes: api.toChanges(part) }));

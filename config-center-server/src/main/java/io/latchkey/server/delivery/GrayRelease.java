@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param provenance the request that started it
  * @param zxid the transaction that last changed it
  * @param rollout the number of the rollout that controls it, or 0
+ * @param attempt the idempotency key of the request that started it, or empty
  */
 public record GrayRelease(
         int number,
@@ -30,7 +31,8 @@ public record GrayRelease(
         long timeMs,
         long zxid,
         List<Item> items,
-        int rollout) {
+        int rollout,
+        String attempt) {
     public GrayRelease {
         items = List.copyOf(items);
     }
@@ -82,7 +84,7 @@ public record GrayRelease(
 
     /** Returns a copy with a different audience. */
     GrayRelease withAudience(GrayTargeting others) {
-        return new GrayRelease(number, others, priority, provenance, timeMs, zxid, items, rollout);
+        return new GrayRelease(number, others, priority, provenance, timeMs, zxid, items, rollout, attempt);
     }
 
     /**

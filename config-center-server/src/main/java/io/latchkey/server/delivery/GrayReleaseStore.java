@@ -39,6 +39,7 @@ public final class GrayReleaseStore {
 
     private static final String PROMOTED = "promoted";
     private static final String ROLLOUT = "rollout";
+    private static final String ATTEMPT = "attempt";
     /** Orders releases by precedence, highest first. */
     private static final Comparator<GrayRelease> ORDER = Comparator.comparingInt(GrayRelease::priority)
             .thenComparingInt(GrayRelease::number)
@@ -176,7 +177,8 @@ public final class GrayReleaseStore {
                 node.ctime(),
                 node.mzxid(),
                 items,
-                json.getInteger(ROLLOUT, 0));
+                json.getInteger(ROLLOUT, 0),
+                json.getString(ATTEMPT, ""));
     }
 
     private static GrayRelease.Item item(String namespace, byte[] data) {
@@ -199,6 +201,9 @@ public final class GrayReleaseStore {
                 .put("priority", release.priority());
         if (release.rollout() != 0) {
             json.put(ROLLOUT, release.rollout());
+        }
+        if (!release.attempt().isEmpty()) {
+            json.put(ATTEMPT, release.attempt());
         }
         return release.provenance().addTo(json).toBuffer().getBytes();
     }

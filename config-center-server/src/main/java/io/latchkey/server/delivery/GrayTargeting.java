@@ -1,11 +1,8 @@
 package io.latchkey.server.delivery;
 
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
-import io.netty.util.NetUtil;
+import io.latchkey.server.common.IpNetwork;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GrayTargeting(
         Map<String, String> labels,
-        List<String> addresses,
+        List<IpNetwork> addresses,
         Set<String> instances,
         int percent,
         Map<String, String> identities,
@@ -46,8 +43,6 @@ public record GrayTargeting(
     public static final int INSTANCE_CHARACTERS_MAX = 64_000;
     private static final String IDENTITIES = "identities";
     private static final String APPLICATIONS = "applications";
-    private static final int BITS_V4 = 32;
-    private static final int BITS_V6 = 128;
 
     /** A percentage of an application's instances, apart from those with the given names. */
     public record Share(int percent, Set<String> except) {
@@ -77,22 +72,26 @@ public record GrayTargeting(
     }
 
     /** Creates rules that select by name whatever an instance's identity is. */
-    public GrayTargeting(Map<String, String> labels, List<String> addresses, Set<String> instances, int percent) {
+    public GrayTargeting(Map<String, String> labels, List<IpNetwork> addresses, Set<String> instances, int percent) {
         this(labels, addresses, instances, percent, Map.of(), Map.of());
     }
 
     /** Creates rules that do not select by instance name. */
-    public GrayTargeting(Map<String, String> labels, List<String> addresses, int percent) {
+    public GrayTargeting(Map<String, String> labels, List<IpNetwork> addresses, int percent) {
         this(labels, addresses, Set.of(), percent);
     }
 
-    /** Parses the stored form. An absent criterion matches every client. */
+    /**
+     * Parses the stored form. An absent criterion matches every client.
+     *
+     * @throws IllegalArgumentException if an address is invalid
+     */
     public static GrayTargeting of(JsonObject json) {
         Map<String, String> labels = new HashMap<>();
         json.getJsonObject("labels", new JsonObject())
                 .forEach(label -> labels.put(label.getKey(), "" + label.getValue()));
-        List<String> addresses = new ArrayList<>();
-        json.getJsonArray("addresses", new JsonArray()).forEach(address -> addresses.add("" + address));
+        List<IpNetwork> addresses = new ArrayList<>();
+        json.getJsonArray("addresses", new JsonArray()).forEach(address -> addresses.add(new IpNetwork("" + address)));
         Set<String> instances = new HashSet<>();
         json.getJsonArray(INSTANCES, new JsonArray()).forEach(instance -> instances.add("" + instance));
         Map<String, String> identities = new HashMap<>();
@@ -111,7 +110,10 @@ public record GrayTargeting(
         labels.forEach(named::put);
         return new JsonObject()
                 .put("labels", named)
-                .put("addresses", new JsonArray(new ArrayList<>(addresses)))
+                .put(
+                        "addresses",
+                        new JsonArray(
+                                addresses.stream().map(IpNetwork::toString).toList()))
                 .put(INSTANCES, new JsonArray(instances.stream().sorted().toList()))
                 .put("percent", percent);
     }
@@ -134,11 +136,6 @@ public record GrayTargeting(
     public @Nullable String validationError() {
         if (percent < 1 || percent > ALL) {
             return "percent must be between 1 and 100, but is " + percent;
-        }
-        for (String address : addresses) {
-            if (network(address) == null) {
-                return "'" + address + "' must be an IP address or a CIDR block such as 10.1.0.0/16";
-            }
         }
         if (instances.stream().anyMatch(String::isBlank)) {
             return "instance names must not be empty";
@@ -172,7 +169,7 @@ public record GrayTargeting(
     }
 
     /** An empty criterion matches everything. */
-    private static boolean isSubset(Collection<String> some, Collection<String> others) {
+    private static <T> boolean isSubset(Collection<T> some, Collection<T> others) {
         return others.isEmpty() || (!some.isEmpty() && Set.copyOf(others).containsAll(some));
     }
 
@@ -187,7 +184,7 @@ public record GrayTargeting(
         return labels.entrySet().stream()
                         .allMatch(label ->
                                 label.getValue().equals(subscriber.labels().get(label.getKey())))
-                && (addresses.isEmpty() || addresses.stream().anyMatch(address -> isIn(subscriber.address(), address)))
+                && (addresses.isEmpty() || IpNetwork.anyContains(addresses, subscriber.address()))
                 && (instances.isEmpty() || (instances.contains(subscriber.instance()) && hasIdentity(subscriber)))
                 && (percent == ALL || bucket(subscriber, release) < percent);
     }
@@ -209,27 +206,5 @@ public record GrayTargeting(
         hash *= 0x45d9f3b;
         hash ^= hash >>> 16;
         return Math.floorMod(hash, ALL);
-    }
-
-    private static boolean isIn(String client, String address) {
-        IpSubnetFilterRule network = network(address);
-        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(client);
-        return network != null
-                && bytes != null
-                && network.matches(new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(client), 0));
-    }
-
-    private static @Nullable IpSubnetFilterRule network(String text) {
-        String[] parts = text.split("/", 2);
-        boolean v4 = NetUtil.isValidIpV4Address(parts[0]);
-        int bitsMax = v4 ? BITS_V4 : BITS_V6;
-        if (!v4 && !NetUtil.isValidIpV6Address(parts[0])) {
-            return null;
-        } else if (parts.length == 1) {
-            return new IpSubnetFilterRule(parts[0], bitsMax, IpFilterRuleType.ACCEPT);
-        }
-        return parts[1].matches("\\d{1,3}") && Integer.parseInt(parts[1]) <= bitsMax
-                ? new IpSubnetFilterRule(parts[0], Integer.parseInt(parts[1]), IpFilterRuleType.ACCEPT)
-                : null;
     }
 }

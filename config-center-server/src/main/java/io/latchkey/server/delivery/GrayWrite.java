@@ -17,6 +17,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -130,9 +131,40 @@ public sealed interface GrayWrite extends ConfigWrite {
      * Starts a gray release.
      *
      * @param rollout the number of the rollout that controls it, or 0
+     * @param attempt an idempotency key, or empty
      */
-    record Start(String namespace, GrayTargeting audience, int priority, List<GrayRelease.Item> items, int rollout)
+    record Start(
+            String namespace,
+            GrayTargeting audience,
+            int priority,
+            List<GrayRelease.Item> items,
+            int rollout,
+            String attempt)
             implements GrayWrite {
+        public Start(
+                String namespace, GrayTargeting audience, int priority, List<GrayRelease.Item> items, int rollout) {
+            this(namespace, audience, priority, items, rollout, "");
+        }
+
+        /** Returns the active gray release that an earlier copy of this request has started, or null. */
+        public @Nullable GrayRelease earlier(DataTree tree) {
+            return GrayReleaseStore.read(tree, namespace).stream()
+                    .filter(release -> !attempt.isEmpty() && release.attempt().equals(attempt))
+                    .filter(release -> release.audience().equals(audience) && release.priority() == priority)
+                    .filter(this::hasSameValues)
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        private boolean hasSameValues(GrayRelease release) {
+            Map<ConfigKey, GrayRelease.Item> stored =
+                    release.items().stream().collect(Collectors.toMap(GrayRelease.Item::key, item -> item));
+            return stored.size() == items.size()
+                    && items.stream()
+                            .allMatch(item -> stored.get(item.key()) instanceof GrayRelease.Item other
+                                    && Arrays.equals(item.value(), other.value()));
+        }
+
         @Override
         public Collection<String> suppliedKeys() {
             return items.stream().map(item -> item.key().key()).toList();
@@ -145,6 +177,9 @@ public sealed interface GrayWrite extends ConfigWrite {
 
         @Override
         public WritePlan plan(ConfigTree config, Provenance by) {
+            if (earlier(config.tree()) != null) {
+                return new WritePlan(List.of());
+            }
             config.requireNamespace(namespace);
 
             requireCurrentBase(config);
@@ -169,7 +204,8 @@ public sealed interface GrayWrite extends ConfigWrite {
                     0,
                     0,
                     items.stream().map(item -> item.basedOn(config)).toList(),
-                    rollout);
+                    rollout,
+                    attempt);
             ops.add(ConfigTree.createInternalNode(path, GrayReleaseStore.encode(created)));
             int place = 0;
             for (GrayRelease.Item item : created.items()) {

@@ -7,6 +7,7 @@ import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
+import io.latchkey.server.common.IpNetwork;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.history.HistoryLimits;
@@ -293,7 +294,8 @@ class PushTest {
     @Test
     void resubscribing_after_an_aborted_gray_release_restores_the_base_value() throws Exception {
         create("/config/shop/a", "1");
-        GrayTargeting localhostOnly = new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL);
+        GrayTargeting localhostOnly =
+                new GrayTargeting(Map.of(), List.of(new IpNetwork("127.0.0.1")), GrayTargeting.ALL);
         ConfigKey key = new ConfigKey("shop", "a");
         List<GrayRelease.Item> other =
                 List.of(new GrayRelease.Item(key, "2".getBytes(StandardCharsets.UTF_8), GrayRelease.Item.ANY));
@@ -319,7 +321,11 @@ class PushTest {
                 .map(key -> new GrayRelease.Item(new ConfigKey("shop", key), new byte[] {'2'}, GrayRelease.Item.ANY))
                 .toList();
         change(new GrayWrite.Start(
-                "shop", new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL), 0, items, 0));
+                "shop",
+                new GrayTargeting(Map.of(), List.of(new IpNetwork("127.0.0.1")), GrayTargeting.ALL),
+                0,
+                items,
+                0));
         Push held;
         try (RawClient client = subscriber()) {
             held = subscribe(client, "/config/shop", null);

@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,8 @@ public record GrayRoutes(HttpLoopContext loop) {
     private static final String PRIORITY = "priority";
     private static final String DRY_RUN = "dryRun";
     private static final String VERSION = BodyFields.VERSION;
+    private static final String ATTEMPT = "attempt";
+    private static final int ATTEMPT_CHARACTERS_MAX = 100;
     private static final int PRIORITY_MAX = 1_000;
 
     /** Every server caches the parsed rules of each gray release. */
@@ -70,6 +73,7 @@ public record GrayRoutes(HttpLoopContext loop) {
             PERCENT,
             PRIORITY,
             DRY_RUN,
+            ATTEMPT,
             "changes",
             ReleaseBody.AUTHOR,
             ReleaseBody.COMMENT,
@@ -195,12 +199,16 @@ public record GrayRoutes(HttpLoopContext loop) {
             items.add(new GrayRelease.Item(edit.key(), edit.value(), baseVersion(edit.condition())));
         }
         int priority = BodyFields.number(body, PRIORITY, 0, PRIORITY_MAX, 0);
-        GrayWrite write = new GrayWrite.Start(namespace, audience, priority, items, 0);
+        String attempt = BodyFields.text(body, ATTEMPT, "");
+        if (attempt.length() > ATTEMPT_CHARACTERS_MAX) {
+            throw ProblemException.badRequest("\"attempt\" must not exceed " + ATTEMPT_CHARACTERS_MAX + " characters");
+        }
+        GrayWrite.Start write = new GrayWrite.Start(namespace, audience, priority, items, 0, attempt);
         if (Boolean.TRUE.equals(body.getValue(DRY_RUN))) {
             write.suppliedKeys().forEach(key -> request.require(Action.WRITE, Resource.key(namespace, key)));
             int next = GrayWrite.next(loop.view().tree(), namespace);
             GrayRelease planned =
-                    new GrayRelease(next, audience, priority, Provenance.SERVER, 0, Long.MAX_VALUE, items, 0);
+                    new GrayRelease(next, audience, priority, Provenance.SERVER, 0, Long.MAX_VALUE, items, 0, "");
             DeliveryReport report = report(namespace, planned);
             request.respond(ApiResponse.ok(audience.json()
                     .put("matching", report.clients().size())
@@ -208,7 +216,8 @@ public record GrayRoutes(HttpLoopContext loop) {
             return;
         }
         new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> {
-            GrayRelease created = startedRelease(done, namespace);
+            GrayRelease created = Objects.requireNonNullElseGet(
+                    write.earlier(done.after().tree()), () -> startedRelease(done, namespace));
             return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, created));
         });
     }
@@ -254,7 +263,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                     + RULES_MAX + " labels or " + LABEL_BYTES_MAX
                     + " bytes of labels; use CIDR blocks, or one label that the instances share");
         }
-        GrayTargeting audience = GrayTargeting.of(body);
+        GrayTargeting audience = BodyFields.parseOrReject(() -> GrayTargeting.of(body));
         String problem = audience.validationError();
         if (problem != null) {
             throw ProblemException.badRequest(problem);

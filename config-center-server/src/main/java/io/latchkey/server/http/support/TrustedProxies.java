@@ -1,10 +1,8 @@
 package io.latchkey.server.http.support;
 
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import io.latchkey.server.common.IpNetwork;
 import io.netty.util.NetUtil;
 import io.vertx.core.http.HttpServerRequest;
-import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,32 +12,19 @@ import java.util.regex.Pattern;
  * The proxies whose forwarding headers are trusted. Any client can send such headers, so they are ignored from all
  * other sources.
  */
-public record TrustedProxies(List<IpSubnetFilterRule> networks) {
+public record TrustedProxies(List<IpNetwork> networks) {
     public static final TrustedProxies NONE = new TrustedProxies(List.of());
 
     private static final String SENDER = "X-Forwarded-For";
     private static final String SCHEME = "X-Forwarded-Proto";
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[([^]]+)]|([\\d.]+))(?::\\d{1,5})?");
-    private static final int BITS_V4 = 32;
-    private static final int BITS_V6 = 128;
 
     /**
      * @param networks addresses such as {@code 10.0.0.5} and networks such as {@code 10.0.0.0/8}
      * @throws IllegalArgumentException if an entry is neither
      */
     public static TrustedProxies of(Collection<String> networks) {
-        return new TrustedProxies(networks.stream().map(TrustedProxies::network).toList());
-    }
-
-    private static IpSubnetFilterRule network(String text) {
-        String[] parts = text.split("/", 2);
-        if (!isAddress(parts[0])) {
-            throw new IllegalArgumentException("'" + text + "' is not a valid IP address or CIDR block");
-        }
-        int bits = parts.length == 2
-                ? Integer.parseInt(parts[1])
-                : NetUtil.isValidIpV4Address(parts[0]) ? BITS_V4 : BITS_V6;
-        return new IpSubnetFilterRule(parts[0], bits, IpFilterRuleType.ACCEPT);
+        return new TrustedProxies(networks.stream().map(IpNetwork::new).toList());
     }
 
     private static boolean isAddress(String text) {
@@ -92,7 +77,6 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
     }
 
     private boolean trusts(String address) {
-        InetSocketAddress socket = new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(address), 0);
-        return networks.stream().anyMatch(network -> network.matches(socket));
+        return IpNetwork.anyContains(networks, address);
     }
 }

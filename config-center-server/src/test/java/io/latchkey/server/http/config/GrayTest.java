@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -237,6 +238,24 @@ class GrayTest {
         return views.stream()
                 .filter(view -> view.get("x").orElse("").equals(value))
                 .count();
+    }
+
+    @Test
+    void retried_start_returns_the_gray_release_of_its_first_attempt() {
+        server.publish("retried", "x", "1");
+        String body = """
+                {"attempt": "%s", "percent": %d, "addresses": ["10.0.0.0/8"], "changes": [{"key": "x", "value": "%s"}]}""";
+        List<Integer> numbers = Stream.of(
+                        body.formatted("a", 10, "2"),
+                        body.formatted("b", 10, "2"),
+                        body.formatted("a", 10, "2"),
+                        body.formatted("a", 10, "3"),
+                        body.formatted("a", 20, "2"),
+                        body.formatted("", 10, "2"),
+                        body.formatted("", 10, "2"))
+                .map(request -> startGray("retried", request).getInteger("number"))
+                .toList();
+        assertThat(numbers).containsExactly(1, 2, 1, 3, 4, 5, 6);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.server.common.IpNetwork;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.write.Provenance;
@@ -67,6 +68,6 @@ final class GrayOperator {
         List<String> ranges = random.oneIn(3)
                 ? List.of(PublishedValues.range(1), PublishedValues.range(2))
                 : List.of(PublishedValues.range(random.between(1, 2)));
-        return new GrayTargeting(Map.of(), ranges, GrayTargeting.ALL);
+        return new GrayTargeting(Map.of(), ranges.stream().map(IpNetwork::new).toList(), GrayTargeting.ALL);
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.server.common.IpNetwork;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.GrayRelease;
@@ -65,7 +66,7 @@ final class PublishedValues {
         }
         String range = range(Integer.parseInt(address.split("\\.", -1)[1]));
         GrayReleaseStore.read(tree, NAMESPACE).stream()
-                .filter(release -> release.audience().addresses().contains(range))
+                .filter(release -> release.audience().addresses().contains(new IpNetwork(range)))
                 .sorted(Comparator.comparingInt(GrayRelease::number))
                 .flatMap(release -> release.items().stream())
                 .forEachOrdered(item -> set(values, item.key().key(), item.value()));
