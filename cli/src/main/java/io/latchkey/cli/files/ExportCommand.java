@@ -11,10 +11,7 @@ import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.config.split.FileFormat;
-import io.latchkey.server.delivery.ConfigSubscriber;
-import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.settings.IoErrorMessages;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,11 +242,6 @@ public final class ExportCommand extends ClientCommand {
 
     /** Exports namespaces in the import formats of other configuration centers. */
     private record CompatExport(ApiClient client, KeyName from, Consumer<String> output) {
-        /** No real instance has an address in this block (RFC 6666). */
-        private static final String DISCARD_PREFIX = "100::";
-
-        private static final int ADDRESSES_MAX = 9_999;
-
         SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
             Map<String, String> formats = new TreeMap<>();
             client.get(from.namespaceApiPath() + "/formats")
@@ -289,11 +281,9 @@ public final class ExportCommand extends ClientCommand {
         private Map<String, String> items(String namespace, String name) throws InterruptedException {
             String requested = ApolloArchive.isDocument(name) ? name : "application";
             Map<String, String> items = new LinkedHashMap<>();
-            String address;
             try {
-                address = unselectedAddress(namespace);
-                client.get(ApiClient.APOLLO + "/configfiles/json/" + KeyName.encode(namespace) + "/default/"
-                                + KeyName.encode(requested) + "?ip=" + KeyName.encode(address))
+                client.get(ApiClient.APOLLO + "/configfiles/published/" + KeyName.encode(namespace) + "/default/"
+                                + KeyName.encode(requested))
                         .properties()
                         .forEach(
                                 item -> items.put(item.getKey(), item.getValue().asText()));
@@ -305,41 +295,7 @@ public final class ExportCommand extends ClientCommand {
                                         + "' not found, or Apollo support is disabled on the server (http.adapters: [apollo])")
                         : e;
             }
-            if (!address.equals(unselectedAddress(namespace))) { // A gray release has changed concurrently.
-                throw grayConflict(namespace);
-            }
             return items;
-        }
-
-        /**
-         * Returns a client address that no gray release selects. The adapter treats this command as an instance, which a
-         * gray release can select by address or percentage. A rollout selects only instances that listen.
-         */
-        private String unselectedAddress(String namespace) throws InterruptedException {
-            Map<Integer, GrayTargeting> releases = new TreeMap<>();
-            String path = new KeyName(namespace, "").namespaceApiPath() + "/gray";
-            for (JsonNode gray : client.get(path).path("gray")) {
-                if (!gray.has("rollout")) {
-                    releases.put(gray.path("number").asInt(), GrayTargeting.of(new JsonObject(gray.toString())));
-                }
-            }
-            for (int i = 1; i <= ADDRESSES_MAX; i++) {
-                String address = DISCARD_PREFIX + i;
-                ConfigSubscriber instance = new ConfigSubscriber(
-                        0, 0, namespace, "", namespace, namespace + "@" + address, address, Map.of());
-                if (releases.entrySet().stream()
-                        .noneMatch(gray -> gray.getValue().matches(instance, gray.getKey()))) {
-                    return address;
-                }
-            }
-            throw grayConflict(namespace);
-        }
-
-        private static CliException grayConflict(String namespace) {
-            return new CliException(
-                    ExitCode.CONFLICT,
-                    "the archive could contain the values of a gray release of '" + namespace
-                            + "'; promote or abort it first. Nothing was written");
         }
     }
 }

@@ -198,6 +198,7 @@ class ImportExportTest {
         server.runOk("gray", "start", "canary+db/url", "gray", "--address", "127.0.0.0/8");
         server.runOk("put", "canary+mq/url", "published");
         server.runOk("gray", "start", "canary+mq/url", "gray", "--percent", "99");
+        server.runOk("gray", "start", "canary+db/user", "gray", "--address", "::/0");
         Path zip = dir.resolve("canary.zip");
         String[] export = {"export", "canary", zip.toString(), "--for", "apollo", "--as", "a/PRO"};
 
@@ -206,9 +207,6 @@ class ImportExportTest {
                 .noneMatch(file -> file.contains("gray"))
                 .filteredOn(file -> file.contains("published"))
                 .hasSize(2);
-
-        server.runOk("gray", "start", "canary+db/user", "gray", "--address", "::/0");
-        assertFails(server.run(export), ExitCode.CONFLICT, "canary+db");
     }
 
     /** Zips a directory as Finder does. */

@@ -79,17 +79,23 @@ public final class ApolloAdapter implements CompatAdapter {
         // The signature is verified here, against the latest tree.
         return List.of(
                 of("/services/config", this::servers),
-                of("/configs" + PLACE, request -> configuration(request, (found, keys) -> reply(request, found, keys))),
+                of(
+                        "/configs" + PLACE,
+                        request -> configuration(request, true, (found, keys) -> reply(request, found, keys))),
                 of(
                         "/configfiles/json" + PLACE,
-                        request -> configuration(request, (found, keys) -> ApiResponse.ok(json(found)))),
+                        request -> configuration(request, true, (found, keys) -> ApiResponse.ok(json(found)))),
                 of(
                         "/configfiles/raw" + PLACE,
                         request -> configuration(
-                                request, (found, keys) -> TextRenderer.raw(request.pathParam("name"), found))),
+                                request, true, (found, keys) -> TextRenderer.raw(request.pathParam("name"), found))),
                 of(
                         "/configfiles" + PLACE,
-                        request -> configuration(request, (found, keys) -> TextRenderer.properties(found))),
+                        request -> configuration(request, true, (found, keys) -> TextRenderer.properties(found))),
+                // Not Apollo's. A parameter would not do, because a server that does not know one ignores it.
+                of(
+                        "/configfiles/published" + PLACE,
+                        request -> configuration(request, false, (found, keys) -> ApiResponse.ok(json(found)))),
                 of("/notifications/v2", this::notifications));
     }
 
@@ -183,8 +189,12 @@ public final class ApolloAdapter implements CompatAdapter {
 
     // Values.
 
-    /** @param form renders the values and the {@link DeliveredKeys#suffix} of the release key, on a worker thread */
-    private void configuration(ApiRequest request, BiFunction<Map<String, String>, String, ApiResponse> form) {
+    /**
+     * @param instance false if the caller wants the published values, and is no instance that a gray release can select
+     * @param form renders the values and the {@link DeliveredKeys#suffix} of the release key, on a worker thread
+     */
+    private void configuration(
+            ApiRequest request, boolean instance, BiFunction<Map<String, String>, String, ApiResponse> form) {
         String application = application(request.pathParam("application"));
         String cluster = request.pathParam("cluster");
         String name = request.pathParam("name");
@@ -197,7 +207,9 @@ public final class ApolloAdapter implements CompatAdapter {
             DeliveredKeys.parse(request.query("releaseKey"))
                     .requireAvailable(tree, requester.caller(), namespaces(places));
             places.forEach(place -> {
-                ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), requester);
+                ClientNamespaceView namespace = instance
+                        ? contents.namespace(tree, place.namespace(), requester)
+                        : contents.namespace(tree, place.namespace(), requester, Map.of());
                 if (namespace != null && namespace.isVisible()) {
                     seen.put(place, namespace);
                 } else if (namespace != null
@@ -209,7 +221,7 @@ public final class ApolloAdapter implements CompatAdapter {
             });
             List<ConfigSubscriber> listening = seen.values().stream()
                     .map(each -> requester.asSubscriber(each.name()))
-                    .filter(contents.polling::isPolling)
+                    .filter(subscriber -> instance && contents.polling.isPolling(subscriber))
                     .toList();
             Callable<ApiResponse> work = () -> {
                 Map<String, String> found = find(seen, plain, requester.caller());

@@ -341,10 +341,6 @@ public final class ConfigContentService {
 
     /** Returns one client's view of a namespace, including its gray values, or null if the namespace does not exist. */
     public @Nullable ClientNamespaceView namespace(DataTree tree, String name, ClientDescriptor requester) {
-        ZNode node = new ConfigTree(tree).namespaceNode(name);
-        if (node == null) {
-            return null;
-        }
         ConfigSubscriber subscriber = requester.asSubscriber(name);
         Map<String, KeyChange> gray = new GrayOverlay(grayReleases, subscriber)
                 .values(tree, () -> switch (requester.listening()) {
@@ -352,7 +348,17 @@ public final class ConfigContentService {
                     case NO -> false;
                     case IF_POLLING -> polling.isPolling(subscriber);
                 });
-        return new ClientNamespaceView(tree, name, node, reader(tree, requester).bulk(name), gray);
+        return namespace(tree, name, requester, gray);
+    }
+
+    /** @param gray the values that replace the published ones */
+    public @Nullable ClientNamespaceView namespace(
+            DataTree tree, String name, ClientDescriptor requester, Map<String, KeyChange> gray) {
+        ZNode node = new ConfigTree(tree).namespaceNode(name);
+        return node == null
+                ? null
+                : new ClientNamespaceView(
+                        tree, name, node, reader(tree, requester).bulk(name), gray);
     }
 
     public ConfigReader reader(DataTree tree, ClientDescriptor requester) {

@@ -79,6 +79,7 @@ final class ReadOperations {
                             "/nacos/v2/cs/history/previous?id=1&NACOS",
                             "/apollo/configs/NS/default/application",
                             "/apollo/configfiles/json/NS/default/application",
+                            "/apollo/configfiles/published/NS/default/application",
                             "/apollo/configfiles/raw/NS/default/application",
                             "/apollo/configfiles/NS/default/application",
                             "/spring/NS/default",
