@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { detectExporter, keysOfFiles, keysOfZip, zipKeys } from '../../main/resources/admin-ui/js/logic/archive.js';
+import {
+  BYTES_MAX,
+  detectExporter,
+  keysOfFiles,
+  keysOfZip,
+  zipKeys,
+} from '../../main/resources/admin-ui/js/logic/archive.js';
 import { unzipSync, zipSync } from '../../main/resources/admin-ui/vendor/zip.js';
 
 const ONE = new TextEncoder().encode('1');
@@ -89,6 +95,21 @@ test('reads names as UTF-8 even if the archive does not declare it, and rejects 
     reasonOf(() => keysOfZip(named(0xd6, 0xd0))),
     'import.names',
   );
+});
+
+test('rejects an archive that expands beyond the limit, whatever sizes it declares', () => {
+  const zeros = new Uint8Array(BYTES_MAX + 1);
+  const stored = zipSync({ zeros }, { level: 0 });
+  const originalSize = stored.length - 22 - 'zeros'.length - 22;
+  const view = new DataView(stored.buffer, stored.byteOffset);
+  assert.equal(view.getUint32(originalSize, true), zeros.length);
+  view.setUint32(originalSize, 1, true);
+  for (const archive of [zipSync({ zeros }, { level: 1 }), stored]) {
+    assert.equal(
+      reasonOf(() => keysOfZip(archive)),
+      'import.large',
+    );
+  }
 });
 
 test('detects Nacos and Apollo exports', () => {

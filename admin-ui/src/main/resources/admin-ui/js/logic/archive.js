@@ -72,8 +72,8 @@ function unzip(archive) {
   const names = [];
   const files = unzipSync(archive, {
     filenameDecoder: decodeName,
-    filter: ({ name, originalSize }) => {
-      total += originalSize;
+    filter: ({ name, size, originalSize }) => {
+      total += Math.max(size, originalSize); // fflate copies a stored file whatever its declared size is
       if (total > BYTES_MAX) throw new ArchiveError('import.large');
       names.push(name);
       return true;
