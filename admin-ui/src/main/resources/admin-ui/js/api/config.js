@@ -27,6 +27,8 @@ export const values = async ns => (await valuesAt(ns)).entries;
  */
 export async function valuesAt(ns, at) {
   const entries = [];
+  /** @type {string[]} */
+  const unknown = [];
   let after = '';
   let page;
   let gray;
@@ -35,10 +37,11 @@ export async function valuesAt(ns, at) {
     page = await read(`${namespacePath(ns)}/values${query({ after, at: state, partly: at && 1 })}`);
     state ||= page.zxid; // a release between two pages could otherwise hide a renamed key
     entries.push(...page.entries);
+    unknown.push(...page.unknown ?? []);
     gray ??= { active: page.activeGray ?? [], complete: page.activeGrayComplete !== false };
     after = page.next ?? '';
   } while (after);
-  return { entries, gray, allReadable: page.allReadable, unknown: /** @type {string[]} */ (page.unknown ?? []) };
+  return { entries, gray, allReadable: page.allReadable, unknown };
 }
 const NAMED_KEYS_MAX = 1000;
 

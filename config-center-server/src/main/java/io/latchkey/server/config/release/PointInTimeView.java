@@ -6,16 +6,14 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.Revision;
 import io.latchkey.zab.tree.ZNode;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,59 +95,21 @@ public final class PointInTimeView {
     }
 
     /**
-     * Returns the sorted keys that existed at that time.
+     * Returns the keys that have been deleted since. Together with the current keys, they include all that existed at that
+     * time. Long names of deleted keys are not retained; see {@link HistoryKeyEncoder#keyOf}.
      *
-     * @throws ConfigWriteException if they are no longer known
-     */
-    public List<String> keys() {
-        return keys((key, rejection) -> {
-            throw rejection;
-        });
-    }
-
-    /**
-     * Returns the sorted keys that are known to have existed at that time.
-     *
-     * @param lost receives each key whose state is no longer known, with the reason
      * @throws ConfigWriteException if there may have been other keys
      */
-    public List<String> keys(BiConsumer<String, ConfigWriteException> lost) {
+    public List<String> deletedSince() {
         if (historyIncomplete) {
             throw historyEvicted(KeyedMessage.of("the retained deletions"));
         }
-        List<String> keys = new ArrayList<>();
-        for (String key : allKnownKeys()) {
-            ConfigKey at = new ConfigKey(namespace, key);
-            int version;
-            try {
-                version = versionOf(at);
-            } catch (ConfigWriteException e) {
-                lost.accept(key, e);
-                continue;
-            }
-            Revision revision = version == ABSENT || version == NOW ? null : config.revisionMetadata(at, version);
-            if (version == NOW || (revision != null && revision.hasValue())) {
-                keys.add(key);
-            }
-        }
-        keys.sort(null);
-        return keys;
-    }
-
-    /**
-     * Returns all current and former keys. Long names of deleted keys are not retained; see {@link
-     * HistoryKeyEncoder#keyOf}.
-     */
-    private Set<String> allKnownKeys() {
-        Set<String> known = new HashSet<>(KeyIndex.all(config, namespace));
-        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
-        for (String name : histories == null ? List.<String>of() : histories.childNames()) {
-            String key = HistoryKeyEncoder.keyOf(name);
-            if (key != null) {
-                known.add(key);
-            }
-        }
-        return known;
+        return ConfigTree.children(config.tree().node(HistoryLayout.deletedPath(namespace)))
+                .filter(entry -> !includes(entry.czxid(), entry.ctime()))
+                .map(entry -> new String(Objects.requireNonNull(entry.data()), StandardCharsets.UTF_8))
+                .map(versionAndName -> HistoryKeyEncoder.keyOf(versionAndName.split(" ", 2)[1]))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Returns whether the transaction with this zxid and timestamp had been committed at that point. */

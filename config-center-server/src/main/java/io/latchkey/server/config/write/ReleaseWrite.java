@@ -244,7 +244,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             PointInTimeView past = PointInTimeView.of(config, namespace, moment);
             Set<String> keys = new TreeSet<>(among);
             if (among.isEmpty()) {
-                keys.addAll(past.keys());
+                keys.addAll(past.deletedSince());
                 keys.addAll(KeyIndex.all(config, namespace));
             }
             List<KeyWrite> differences = new ArrayList<>();

@@ -2,15 +2,14 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.release.PointInTime;
 import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
@@ -25,9 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Returns many values in one response: those of named keys, or all under a prefix, currently or at a point in time. */
@@ -81,22 +78,21 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         PointInTime moment = pointInTime(loop, request);
         boolean partly = request.query(PARTLY, 0, 0, 1) == 1;
         loop.readInBackground(request, tree -> {
-            ValueSource source = moment == null
-                    ? currentValues(tree, namespace)
-                    : historicalValues(tree, request.caller(), namespace, moment, partly);
+            ConfigTree config = moment == null ? ConfigRoutes.requireNamespace(tree, namespace) : new ConfigTree(tree);
+            NamespaceState state = NamespaceState.of(config, namespace, moment);
+            List<String> unknown = new ArrayList<>();
             JsonObject response = page(
-                            request, tree, source, name -> name.startsWith(prefix) && name.compareTo(after) > 0, limit)
+                            request,
+                            state,
+                            state.names(loop.keys(), prefix, after, List.of()),
+                            limit,
+                            partly ? unknown : null)
                     .put("allReadable", request.caller().at(tree).canReadAllKeys(namespace));
-            List<String> unknown = source.unknown().stream()
-                    .filter(name -> name.startsWith(prefix))
-                    .sorted()
-                    .toList();
             if (!unknown.isEmpty()) {
                 response.put("unknown", new JsonArray(unknown));
             }
-            if (moment != null) {
-                new GrayHistoryJson(tree, namespace, request.caller())
-                        .addActiveAt(PointInTimeView.of(new ConfigTree(tree), namespace, moment), response);
+            if (state.past() instanceof PointInTimeView past) {
+                new GrayHistoryJson(tree, namespace, request.caller()).addActiveAt(past, response);
             }
             return ApiResponse.ok(response);
         });
@@ -112,26 +108,38 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         }
         names.forEach(name -> ReleaseBody.key(namespace, name));
         loop.readInBackground(request, tree -> {
-            ValueSource source = new ValueSource(
-                    new TreeSet<>(names), List.of(), ConfigRoutes.requireNamespace(tree, namespace)::get);
-            return ApiResponse.ok(page(request, tree, source, name -> true, NAMED_KEYS_MAX));
+            NamespaceState state = NamespaceState.of(ConfigRoutes.requireNamespace(tree, namespace), namespace, null);
+            return ApiResponse.ok(page(request, state, names.stream().distinct().sorted(), NAMED_KEYS_MAX, null));
         });
     }
 
+    /** @param unknown receives the keys that the history no longer covers; if null, they fail the request */
     private JsonObject page(
-            ApiRequest request, DataTree tree, ValueSource source, Predicate<String> wanted, int limit) {
+            ApiRequest request, NamespaceState state, Stream<String> names, int limit, @Nullable List<String> unknown) {
         String namespace = request.namespace();
+        DataTree tree = state.config().tree();
         ConfigReader.Bulk reader = loop.reader(tree, request.caller()).bulk(namespace);
         JsonPage page = new JsonPage();
         JsonArray entries = page.elements();
         JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
         long bytes = 0;
         String last = "";
-        for (String name : source.keys()) {
-            if (!wanted.test(name) || !request.caller().canReadKey(namespace, name)) {
+        // The history of an unreadable key does not affect the response.
+        Iterable<String> readable = names.filter(name -> request.caller().canReadKey(namespace, name))::iterator;
+        for (String name : readable) {
+            ConfigKeyEntry entry;
+            try {
+                entry = state.get(name);
+            } catch (ConfigWriteException e) {
+                if (unknown == null) {
+                    throw loop.reader(tree, request.caller())
+                            .diagnostics(namespace, List.of())
+                            .render(e);
+                }
+                unknown.add(name);
+                last = name;
                 continue;
             }
-            ConfigKeyEntry entry = source.entry().apply(new ConfigKey(namespace, name));
             if (entry == null) {
                 continue;
             }
@@ -147,39 +155,5 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             last = name;
         }
         return response.put("entries", entries);
-    }
-
-    /**
-     * @param keys the sorted keys
-     * @param unknown the keys that the history no longer covers
-     */
-    private record ValueSource(
-            Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigKeyEntry> entry) {}
-
-    private ValueSource currentValues(DataTree tree, String namespace) {
-        ConfigTree config = new ConfigTree(tree);
-        var node = config.namespaceNode(namespace);
-        if (node == null) {
-            throw ConfigRoutes.namespaceNotFound(namespace);
-        }
-        return new ValueSource(loop.keys().page(node, "", Integer.MAX_VALUE).keys(), List.of(), config::get);
-    }
-
-    private ValueSource historicalValues(
-            DataTree tree, AuthenticatedCaller caller, String namespace, PointInTime moment, boolean partly) {
-        PointInTimeView past = PointInTimeView.of(new ConfigTree(tree), namespace, moment);
-        List<String> unknown = new ArrayList<>();
-        // The history of an unreadable key does not affect the response.
-        List<String> keys = past.keys((key, rejection) -> {
-            if (caller.canReadKey(namespace, key)) {
-                if (!partly) {
-                    throw loop.reader(tree, caller)
-                            .diagnostics(namespace, List.of())
-                            .render(rejection);
-                }
-                unknown.add(key);
-            }
-        });
-        return new ValueSource(keys, unknown, past::get);
     }
 }

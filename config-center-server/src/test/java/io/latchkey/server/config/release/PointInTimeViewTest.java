@@ -17,6 +17,7 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Leader;
 import io.latchkey.zab.tree.Request;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -41,10 +42,12 @@ class PointInTimeViewTest {
     private static Map<String, String> valuesAt(ConfigTree configTree, PointInTime moment) {
         PointInTimeView past = PointInTimeView.of(configTree, "app", moment);
         Map<String, String> values = new TreeMap<>();
-        for (String name : past.keys()) {
-            ConfigKeyEntry entry = past.get(new ConfigKey("app", name));
-            assertThat(entry).isNotNull();
-            values.put(name, new String(entry.value(), StandardCharsets.UTF_8));
+        List<String> names = new ArrayList<>(past.deletedSince());
+        names.addAll(KeyIndex.all(configTree, "app"));
+        for (String name : names) {
+            if (past.get(new ConfigKey("app", name)) instanceof ConfigKeyEntry entry) {
+                values.put(name, new String(entry.value(), StandardCharsets.UTF_8));
+            }
         }
         return values;
     }
