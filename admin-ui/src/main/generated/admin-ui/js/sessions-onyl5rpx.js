@@ -1,19 +1,19 @@
-import{useState as w,html as n}from"../vendor/ui.js";import{at as q,m as A,aa as I,E as T,t as a,cL as G,ac as L,Z as u,a8 as E,d2 as Q,aw as U,z as C,d3 as P,l as b,cU as V,A as X,bY as Z,e as J,r as K,b$ as ss,F as ts,a4 as D,d4 as es,d5 as ns,d6 as as,M as os,d7 as is,cV as ls,d8 as cs}from"./app.js";import"../vendor/diff.js";const rs=5,$s=86400,ds=1e3,ps={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"};function hs({entries:s}){const t=Object.entries(s);return t.length===0?"–":n`<details><summary>${a("services.entries",{n:u(t.length)})}</summary>
-    <ul class="rules mono">${t.map(([i,o])=>n`<li title=${o}>${C(P(`${i}=${o}`))}</li>`)}</ul></details>`}const _=(s,t)=>E(()=>Q({...s,overrideAcls:t>0}),t?$s:rs,[s.name,t]);function us({name:s,path:t,overrides:i}){const o=_({name:s,instances:ds},i),{answer:$,at:r}=o,{instances:p=[],count:l=0}=$?.services.find(c=>c.path===t)??{},h=I(p);return $?n`<table class="registrations">
+import{useState as w,html as n}from"../vendor/ui.js";import{at as T,m as q,aa as I,E as A,t as a,cK as G,ac as L,Z as u,a8 as E,d1 as K,aw as U,z as C,d2 as P,l as b,cT as Q,A as Y,bX as Z,e as J,r as V,b_ as ss,F as ts,a4 as _,d3 as es,d4 as ns,d5 as as,M as os,d6 as is,cU as ls,d7 as cs}from"./app.js";import"../vendor/diff.js";const rs=5,$s=86400,ds=1e3,ps={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"};function hs({entries:s}){const t=Object.entries(s);return t.length===0?"–":n`<details><summary>${a("services.entries",{n:u(t.length)})}</summary>
+    <ul class="rules mono">${t.map(([i,o])=>n`<li title=${o}>${C(P(`${i}=${o}`))}</li>`)}</ul></details>`}const D=(s,t)=>E(()=>K({...s,overrideAcls:t>0}),t?$s:rs,[s.name,t]);function us({name:s,path:t,overrides:i}){const o=D({name:s,instances:ds},i),{answer:$,at:r}=o,{instances:p=[],count:l=0}=$?.services.find(c=>c.path===t)??{},h=I(p);return $?n`<table class="registrations">
     <thead><tr><th scope="col">${a("services.address")}</th><th scope="col">${a("sessions.id")}</th><th scope="col">${a("services.registered")}</th>
       <th scope="col">${a("services.metadata")}</th></tr></thead>
     <tbody>${h.rows.map(c=>n`<tr key=${`${c.session} ${c.sinceMs} ${c.address}`}>
       <th scope="row" class="mono whole">${C(c.address)||"–"}</th>
       <td class="mono">${c.session?n`<a href=${`${b("sessions")}?filter=${c.session}`}>${c.session}</a>`:a("services.persistent")}</td>
-      <td class="whole"><${X} ms=${c.sinceMs} now=${$.nowMs} at=${r} /></td>
+      <td class="whole"><${Y} ms=${c.sinceMs} now=${$.nowMs} at=${r} /></td>
       <td><${hs} entries=${c.metadata} /></td></tr>`)}</tbody>
-  </table><${L} ...${h} /><${V} shown=${p.length} total=${l} path=${t} />`:n`<${T} ...${o} />`}function ms({service:s,overrides:t}){const[i,o]=w(!1);return n`<tr>
+  </table><${L} ...${h} /><${Q} shown=${p.length} total=${l} path=${t} />`:n`<${A} ...${o} />`}function ms({service:s,overrides:t}){const[i,o]=w(!1);return n`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(i)} onClick=${()=>o(!i)}>
       <${U} name=${i?"down":"right"} />${C(P(s.name))}</button></th>
     <td>${u(s.count)}</td>
     <td>${ps[s.layout]??s.layout}</td>
     <td class="mono"><a href=${`${b("tree")}?path=${encodeURIComponent(s.path)}`}>${P(s.path)}</a></td></tr>
-    ${i&&n`<tr><td colspan="4"><${us} name=${s.name} path=${s.path} overrides=${t} /></td></tr>`}`}function fs({filter:s}){const[t,i]=w(0),o=q("administer","server").allowed,$=_({},t),{answer:r}=$,p=r?.services.filter(c=>A(s,c.name,c.path))??[],l=I(p,[s]);if(!r)return n`<${T} ...${$} optional />`;const h=r.restricted?a("services.restricted"):t>0&&a("services.overridden",{time:G(r.nowMs)});return(p.length>0||h)&&n`<section class="panel scroll" id="services" tabindex="0" aria-label=${a("services.title")}>
+    ${i&&n`<tr><td colspan="4"><${us} name=${s.name} path=${s.path} overrides=${t} /></td></tr>`}`}function fs({filter:s}){const[t,i]=w(0),o=T("administer","server").allowed,$=D({},t),{answer:r}=$,p=r?.services.filter(c=>q(s,c.name,c.path))??[],l=I(p,[s]);if(!r)return n`<${A} ...${$} optional />`;const h=r.restricted?a("services.restricted"):t>0&&a("services.overridden",{time:G(r.nowMs)});return(p.length>0||h)&&n`<section class="panel scroll" id="services" tabindex="0" aria-label=${a("services.title")}>
     <h2>${a("services.title")} <span class="quiet">${!r.restricted&&u(r.total)}</span></h2>
     ${h&&n`<p class="row"><span>${h}</span>
       ${o&&n`<button type="button" id="override-acl" onClick=${()=>i(t+1)}>${a("tree.override")}</button>`}</p>`}
@@ -40,7 +40,7 @@ import{useState as w,html as n}from"../vendor/ui.js";import{at as q,m as A,aa as
     <td class="whole">${s.instance?"HTTP":a("seconds",{n:u(s.timeoutMs/1e3)})}<${ls} session=${s} /></td>
     <td class="row-actions">${$&&!s.instance&&n`<button type="button" class="plain danger" aria-label=${`${a("sessions.end")} ${s.application||s.id}`}
       onClick=${()=>$(s)}>${a("sessions.end")}</button>`}</td>
-  </tr>`}function ys(){Z(a("nav.sessions"));const s=E(ns,ws),{answer:t,refresh:i}=s,[o,$]=w(null),[r,p]=w(""),[l,h]=w([]),c=q("administer","server").allowed,S=J.value?.signInRequired,m=K.value.query.get("filter")??"",B=e=>[...e.holds??[],...e.waits??[]].map(d=>d.name),g=(t?.sessions??[]).filter(e=>A(m,e.id,e.application,e.owner,e.address??"",e.user??"",...B(e),...e.reads??[],...e.ephemerals)),k=I(g.toSorted((e,d)=>(e.application??"").localeCompare(d.application??"")),[m],gs);if(!t)return n`<${ss} title=${a("nav.sessions")} ...${s} />`;const O=g.some(e=>N(e).length>0),W=["application","connected",...S?["user"]:[],"holds","waits","reads",...O?["ephemerals"]:[],"timeout"],z=e=>h(l.includes(e)?l.filter(d=>d!==e):[...l,e]),H=e=>{p(""),$(e)},M=(e,d=!1)=>n`<${vs} key=${e.id} session=${e} signIn=${S} nodes=${O} part=${d} onEnd=${c&&H} />`,Y=()=>[...new Set(k.rows.map(e=>e.application))].map(e=>{const d=k.rows.filter(f=>f.application===e);return m||!e||d.length===1?d.map(f=>M(f)):n`<${bs} key=${e} name=${e} sessions=${d} signIn=${S} nodes=${O} open=${l.includes(e)} onFlip=${()=>z(e)} />
+  </tr>`}function ys(){Z(a("nav.sessions"));const s=E(ns,ws),{answer:t,refresh:i}=s,[o,$]=w(null),[r,p]=w(""),[l,h]=w([]),c=T("administer","server").allowed,S=J.value?.signInRequired,m=V.value.query.get("filter")??"",B=e=>[...e.holds??[],...e.waits??[]].map(d=>d.name),g=(t?.sessions??[]).filter(e=>q(m,e.id,e.application,e.owner,e.address??"",e.user??"",...B(e),...e.reads??[],...e.ephemerals)),k=I(g.toSorted((e,d)=>(e.application??"").localeCompare(d.application??"")),[m],gs);if(!t)return n`<${ss} title=${a("nav.sessions")} ...${s} />`;const O=g.some(e=>N(e).length>0),W=["application","connected",...S?["user"]:[],"holds","waits","reads",...O?["ephemerals"]:[],"timeout"],z=e=>h(l.includes(e)?l.filter(d=>d!==e):[...l,e]),H=e=>{p(""),$(e)},M=(e,d=!1)=>n`<${vs} key=${e.id} session=${e} signIn=${S} nodes=${O} part=${d} onEnd=${c&&H} />`,X=()=>[...new Set(k.rows.map(e=>e.application))].map(e=>{const d=k.rows.filter(f=>f.application===e);return m||!e||d.length===1?d.map(f=>M(f)):n`<${bs} key=${e} name=${e} sessions=${d} signIn=${S} nodes=${O} open=${l.includes(e)} onFlip=${()=>z(e)} />
       ${l.includes(e)&&d.map(f=>M(f,!0))}`}),j=async()=>{await as(o.id,r),os(a("sessions.ended"))};return n`<div class="page">
     <div class="heading"><h1>${a("nav.sessions")} <span class="quiet">${u(t.total)}</span></h1>
       <input type="search" size="32" placeholder=${a("sessions.filter")} aria-label=${a("sessions.filter")} value=${m}
@@ -51,13 +51,13 @@ import{useState as w,html as n}from"../vendor/ui.js";import{at as q,m as A,aa as
       ${t.sessions.length>0&&!g.length&&n`<p class="empty">${a("sessions.filter.none")}</p>`}
       ${g.length>0&&n`<table id="sessions">
         <thead><tr>${W.map(e=>n`<th scope="col">${a(`sessions.${e}`)}</th>`)}<th scope="col"><span class="unseen">${a("locks.actions")}</span></th></tr></thead>
-        <tbody>${Y()}</tbody>
+        <tbody>${X()}</tbody>
       </table>`}
       <${L} ...${k} />
     </section>
-    ${o&&n`<${D} danger title=${a("sessions.end.title",{name:es(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
+    ${o&&n`<${_} danger title=${a("sessions.end.title",{name:es(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
       act=${j} onClose=${()=>$(null)} onDone=${()=>{$(null),i()}}>
       <label class="field"><span>${a("locks.take.reason")}</span>
         <input name="reason" maxlength="500" value=${r} onInput=${e=>p(e.target.value)} /></label>
-    </${D}>`}
+    </${_}>`}
   </div>`}export{ys as SessionsPage};
