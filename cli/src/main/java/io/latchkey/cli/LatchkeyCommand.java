@@ -95,7 +95,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%nExamples:%n",
         footer = {
             "  latchkey dev --servers 3                     start three local servers",
-            "  latchkey server --config latchkey.yaml       run one server in the foreground",
+            "  latchkey init a.example b.example c.example  create a secure cluster",
             "  latchkey put app/greeting hello              publish a configuration value",
             "  latchkey lock nightly-job -- ./backup.sh     run a command under a lock",
             "",
@@ -180,35 +180,36 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
     /** All commands by help heading, in display order. */
     private static Map<String, Map<String, Supplier<Object>>> groups() {
         Map<String, Map<String, Supplier<Object>>> groups = new LinkedHashMap<>();
+        Map<String, Supplier<Object>> common = group(groups, "Common commands");
+        common.put("dev", DevCommand::new);
+        common.put("get", GetCommand::new);
+        common.put("put", PutCommand::new);
+        common.put("ls", LsCommand::new);
+        common.put("history", HistoryCommand::new);
+        common.put("rollback", RollbackCommand::new);
+        common.put("apply", ApplyCommand::new);
+        common.put("lock", LockCommand::new);
+        common.put("locks", LocksCommand::new);
+        common.put("init", InitCommand::new);
+        common.put("status", StatusCommand::new);
+        common.put("backup", BackupCommand::new);
         Map<String, Supplier<Object>> configuration = group(groups, "Configuration commands");
-        configuration.put("get", GetCommand::new);
-        configuration.put("put", PutCommand::new);
         configuration.put("rm", RmCommand::new);
-        configuration.put("ls", LsCommand::new);
         configuration.put("describe", DescribeCommand::new);
         configuration.put("search", SearchCommand::new);
         configuration.put("watch", WatchCommand::new);
         configuration.put("delivery", DeliveryCommand::new);
-        configuration.put("history", HistoryCommand::new);
         configuration.put("releases", ReleasesCommand::new);
         configuration.put("release", ShowReleaseCommand::new);
-        configuration.put("rollback", RollbackCommand::new);
         configuration.put("drafts", DraftsCommand::new);
         configuration.put("gray", GrayCommand::new);
         configuration.put("rollout", RolloutCommand::new);
         configuration.put("namespace", NamespaceCommand::new);
         configuration.put("encrypt", EncryptCommand::new);
         configuration.put("formats", FormatsCommand::new);
-        Map<String, Supplier<Object>> lock = group(groups, "Lock commands");
-        lock.put("lock", LockCommand::new);
-        lock.put("locks", LocksCommand::new);
-        lock.put("elect", ElectCommand::new);
         Map<String, Supplier<Object>> cluster = group(groups, "Cluster commands");
-        cluster.put("dev", DevCommand::new);
-        cluster.put("init", InitCommand::new);
         cluster.put("server", () -> SettingOptions.addTo(new CommandLine(new ServerCommand())));
         cluster.put("config", () -> SettingOptions.addTo(new CommandLine(new ConfigCommand())));
-        cluster.put("status", StatusCommand::new);
         cluster.put("memory", MemoryCommand::new);
         cluster.put("services", ServicesCommand::new);
         cluster.put("members", MembersCommand::new);
@@ -226,14 +227,13 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         Map<String, Supplier<Object>> data = group(groups, "Data commands");
         data.put("import", () -> new CommandLine(new ImportCommand()).addSubcommand(new ImportZooKeeperCommand()));
         data.put("export", () -> new CommandLine(new ExportCommand()).addSubcommand(new ExportZooKeeperCommand()));
-        data.put("apply", ApplyCommand::new);
         data.put("diff", DiffCommand::new);
         data.put("copy", CopyCommand::new);
         data.put("sync", SyncCommand::new);
-        data.put("backup", BackupCommand::new);
         data.put("restore", RestoreCommand::new);
         data.put("inspect", InspectCommand::new);
         Map<String, Supplier<Object>> other = group(groups, "Other commands");
+        other.put("elect", ElectCommand::new);
         other.put(COMPLETION, CompletionCommand::new);
         return groups;
     }

@@ -268,16 +268,18 @@ class LatchkeyCommandTest {
     void the_top_level_help_groups_one_line_summaries() {
         assertThat(run("--help").out())
                 .containsSubsequence(
-                        "Configuration commands:",
+                        "Common commands:",
                         "  put ",
-                        "Lock commands:",
-                        "  elect ",
-                        "Cluster commands:",
+                        "  lock ",
                         "  status ",
+                        "Configuration commands:",
+                        "  gray ",
+                        "Cluster commands:",
+                        "  members ",
                         "Security commands:",
                         "  users ",
                         "Data commands:",
-                        "  backup ")
+                        "  restore ")
                 .doesNotContain("LATCHKEY_FENCING_TOKEN");
     }
 

@@ -12,10 +12,11 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -26,7 +27,22 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Generates the CLI reference from the command definitions. */
 final class CliReference {
     /** An option that this many commands share is described once. */
-    private static final int COMMON = 20;
+    private static final int COMMON = 7;
+
+    /** Common options that commands accept together, by heading. */
+    private static final Map<String, List<String>> GROUPS = new TreeMap<>(Map.of(
+            "Connection options",
+            List.of(
+                    "--api",
+                    "--ca",
+                    "--token-file",
+                    "--user",
+                    "--password-file",
+                    "--cert",
+                    "--key",
+                    "--cert-password-file"),
+            "Rollout options",
+            List.of("--steps", "--hold", "--on-harm", "--exclude", "--allow-unverified")));
 
     private static final Map<Integer, String> EXIT_CODES = Map.ofEntries(
             Map.entry(ExitCode.OK, "Success."),
@@ -51,10 +67,10 @@ final class CliReference {
                 new ProcessContext(Map.of(), "", Path.of("/"), InputStream.nullInputStream(), List::of, end -> {});
         CommandLine root = LatchkeyCommand.commandLine(context);
         List<CommandSpec> commands = descendants(root).toList();
-        Map<List<String>, Integer> uses = new LinkedHashMap<>();
-        commands.forEach(command -> arguments(command).forEach(row -> uses.merge(row, 1, Integer::sum)));
-        List<List<String>> common =
-                uses.keySet().stream().filter(row -> uses.get(row) >= COMMON).toList();
+        Stream<List<String>> options = commands.stream()
+                .flatMap(command -> arguments(command).stream())
+                .filter(row -> row.get(0).contains("--"));
+        CommonRows common = new CommonRows(options, COMMON, CliReference::optionName);
 
         Page page = new Page("CLI reference", "the command definitions");
         page.block("`latchkey COMMAND --help` prints the same information. For a tour, see"
@@ -67,10 +83,45 @@ final class CliReference {
         page.block("## Exit codes");
         page.table(List.of("Code", "Meaning"), exitCodes());
         page.block("`lock` and `elect` otherwise return the exit code of the command that they run.");
-        page.block("## Common options");
-        page.table(List.of("Option", "Description"), common);
+        describeCommon(page, common);
         commands.forEach(command -> describe(page, command, common));
         return page.toString();
+    }
+
+    private static String optionName(List<String> row) {
+        return row.get(0).replaceAll(".*(--[a-z-]+).*", "$1");
+    }
+
+    private static void describeCommon(Page page, CommonRows common) {
+        List<String> header = List.of("Option", "Description");
+        page.block("## Common options");
+        page.table(
+                header,
+                common.all().stream()
+                        .filter(row -> GROUPS.values().stream().noneMatch(group -> group.contains(optionName(row))))
+                        .toList());
+        GROUPS.forEach((heading, group) -> {
+            page.block("### " + heading);
+            page.table(
+                    header,
+                    common.all().stream()
+                            .filter(row -> group.contains(optionName(row)))
+                            .toList());
+        });
+    }
+
+    /** Lists the options, with a link in place of each complete group. */
+    private static String listCommon(List<String> options) {
+        List<String> single = new ArrayList<>(options);
+        List<String> links = new ArrayList<>();
+        GROUPS.forEach((heading, group) -> {
+            if (single.containsAll(group)) {
+                single.removeAll(group);
+                String name = heading.toLowerCase(Locale.ROOT);
+                links.add("[" + name + "](#" + name.replace(' ', '-') + ")");
+            }
+        });
+        return Stream.concat(single.stream().map(Page::code), links.stream()).collect(Collectors.joining(", "));
     }
 
     private static Stream<CommandSpec> descendants(CommandLine parent) {
@@ -99,17 +150,12 @@ final class CliReference {
         return rows;
     }
 
-    private static void describe(Page page, CommandSpec command, List<List<String>> common) {
+    private static void describe(Page page, CommandSpec command, CommonRows common) {
         page.block((command.parent().parent() == null ? "## " : "### ") + command.qualifiedName());
         paragraphs(command.usageMessage().description()).forEach(text -> page.block(prose(text)));
         List<List<String>> arguments = arguments(command);
-        page.table(
-                List.of("Argument", "Description"),
-                arguments.stream().filter(row -> !common.contains(row)).toList());
-        String shared = arguments.stream()
-                .filter(common::contains)
-                .map(row -> code(row.get(0).replaceAll(".*(--[a-z-]+).*", "$1")))
-                .collect(Collectors.joining(", "));
+        page.table(List.of("Argument", "Description"), common.without(arguments));
+        String shared = listCommon(common.namesIn(arguments));
         if (!shared.isEmpty()) {
             page.block("[Common options](#common-options): " + shared + ".");
         }

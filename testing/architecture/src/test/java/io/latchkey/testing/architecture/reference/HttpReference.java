@@ -17,6 +17,12 @@ import java.util.stream.Collectors;
 final class HttpReference {
     private static final String SPECIFICATION = "config-center-server/src/main/resources/openapi.yaml";
 
+    /** A parameter or error that this many operations share is described once. */
+    private static final int COMMON = 6;
+
+    private static final List<String> PARAMETERS = List.of("Parameter", "In", "Values", "Description");
+    private static final List<String> RESPONSES = List.of("Status", "Response");
+
     private final JsonNode api;
     private final Page page = new Page("HTTP endpoint reference", "openapi.yaml");
 
@@ -53,9 +59,26 @@ final class HttpReference {
                 }
             }
         }
+        CommonRows parameters = new CommonRows(
+                operations.stream().flatMap(each -> parameters(each).stream()),
+                COMMON,
+                row -> row.get(0).split(" ")[0]);
+        CommonRows errors = new CommonRows(
+                operations.stream()
+                        .flatMap(each -> responses(each).stream())
+                        .filter(row -> row.get(0).compareTo("400") >= 0),
+                COMMON,
+                row -> row.get(0));
+        page.block("## Common parameters");
+        page.block("Each operation lists the common parameters and errors that apply to it.");
+        page.table(PARAMETERS, parameters.all());
+        page.block("## Common errors");
+        page.table(RESPONSES, errors.all());
         for (String tag : operations.stream().map(Operation::tag).distinct().toList()) {
             page.block("## " + Character.toUpperCase(tag.charAt(0)) + tag.substring(1));
-            operations.stream().filter(each -> each.tag().equals(tag)).forEach(this::describe);
+            operations.stream()
+                    .filter(each -> each.tag().equals(tag))
+                    .forEach(each -> describe(each, parameters, errors));
         }
         return page.toString();
     }
@@ -70,7 +93,7 @@ final class HttpReference {
         }
     }
 
-    private void describe(Operation operation) {
+    private void describe(Operation operation, CommonRows commonParameters, CommonRows commonErrors) {
         JsonNode definition = operation.definition();
         page.block("### " + code(operation.name()));
         page.block(prose(definition.required("summary").asText()) + ".");
@@ -79,17 +102,38 @@ final class HttpReference {
         }
         page.block(
                 "Permission: " + permission(definition.required("x-permission").asText()) + ".");
-        page.table(List.of("Parameter", "In", "Values", "Description"), parameters(operation));
-        List<List<String>> responses = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> response : definition.get("responses").properties()) {
-            if (!response.getKey().equals("default")) {
-                responses.add(List.of(response.getKey(), description(response.getValue())));
-            }
+        List<List<String>> parameters = parameters(operation);
+        page.table(PARAMETERS, commonParameters.without(parameters));
+        // The heading already shows the parameters of the path.
+        List<List<String>> outsidePath =
+                parameters.stream().filter(row -> !row.get(1).equals("path")).toList();
+        refer("[Common parameters](#common-parameters)", commonParameters.namesIn(outsidePath));
+        List<List<String>> responses = commonErrors.without(responses(operation));
+        if (responses.size() == 1) {
+            page.block("Response " + String.join(": ", responses.getFirst()) + ".");
+        } else {
+            page.table(RESPONSES, responses);
         }
-        page.table(List.of("Status", "Response"), responses);
+        refer("[Common errors](#common-errors)", commonErrors.namesIn(responses(operation)));
         if (definition.has("x-example")) {
             example(operation.method(), definition.get("x-example"));
         }
+    }
+
+    private void refer(String link, List<String> names) {
+        if (!names.isEmpty()) {
+            page.block(link + ": " + String.join(", ", names) + ".");
+        }
+    }
+
+    private List<List<String>> responses(Operation operation) {
+        return operation
+                .definition()
+                .get("responses")
+                .propertyStream()
+                .filter(response -> !response.getKey().equals("default"))
+                .map(response -> List.of(response.getKey(), description(response.getValue())))
+                .toList();
     }
 
     private static String permission(String permission) {
