@@ -78,10 +78,10 @@ public final class StatusEvaluator {
 
     /** Creates the event for a snapshot, through which listeners can confirm its values. */
     public ConfigurationChanged event(Set<String> names, PropertySnapshot snapshot) {
-        return new ConfigurationChanged(new ConfirmableNames(names, name -> {
+        return new ConfigurationChanged(names, name -> {
             newConfirmations.put(name, snapshot);
             reads.notifyNewReader();
-        }));
+        });
     }
 
     public void accepted(Set<PendingChange> changes, PropertyChanges diff) {
