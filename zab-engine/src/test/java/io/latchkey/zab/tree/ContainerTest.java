@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.protocol.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/** Tests the reaping of container znodes: wire.md 2, item 26. */
+/** Tests the reaping of container znodes. */
 class ContainerTest {
     private final Leader leader = new Leader();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests ACL enforcement and validation: wire.md 2, items 10 and 24. */
+/** Tests ACL enforcement and validation. */
 class PreparerAclTest {
     private static final Id ANN = new Id("digest", "ann:hash");
     private static final Id BOB = new Id("digest", "bob:hash");

@@ -6,7 +6,7 @@ import io.latchkey.protocol.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the atomicity of multi: wire.md 2, item 25. */
+/** Tests the atomicity of multi. */
 class PreparerMultiTest {
     private final Leader leader = new Leader();
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the error code for each kind of invalid path: wire.md 2, items 23 and 24. */
+/** Tests the error code for each kind of invalid path. */
 class PreparerPathTest {
     private final Leader leader = new Leader();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sessions as part of the replicated state: wire.md 2, items 3, 6 and 7. */
+/** Sessions as part of the replicated state. */
 class PreparerSessionTest {
     private static final Result EXPIRED = new Result.Failed(ErrorCode.SESSION_EXPIRED);
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests Stat fields and sequence numbers: wire.md 2, items 9 and 20 to 23. */
+/** Tests Stat fields and sequence numbers. */
 class PreparerStatTest {
     private final Leader leader = new Leader();
 
