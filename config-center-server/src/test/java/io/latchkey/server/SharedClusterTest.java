@@ -202,8 +202,9 @@ class SharedClusterTest {
                         attempt.run(i);
                     }
                 })
-                .hasStackTraceContaining("QUOTA_EXCEEDED");
-        assertThat(percentUsed()).isBetween(99L, 100L);
+                .hasStackTraceContaining("the data limit")
+                .hasStackTraceContaining("latchkey memory");
+        assertThat(percentUsed()).isBetween(99L, 102L);
     }
 
     private static void hold(LockClient client, String name) throws Exception {
@@ -225,6 +226,8 @@ class SharedClusterTest {
         fill(i -> hold(client, names.formatted(i)));
         assertOtherTeamWorks();
         connect(pay).lock("unscoped").acquire().close();
+        JsonObject largest = admin.get("memory").getJsonArray("scopes").getJsonObject(0);
+        assertThat(largest.getLong("minHoldBytes")).isBetween(largest.getLong("bytes") / 4, largest.getLong("bytes"));
 
         assertThat(clear(prefix, false).getBoolean("more")).isFalse();
         assertThat(percentUsed()).isLessThan(10);
@@ -239,18 +242,27 @@ class SharedClusterTest {
 
         assertOtherTeamWorks();
         hold(connect(pay), "pay/nightly");
-        assertThat(admin.get("cluster").getJsonArray("attention").encode()).contains("largest scope is /locks/mail,");
+        HttpResponse<String> rejected = admin.send(
+                "POST",
+                "locks/acquire/mail/more",
+                JsonObject.of("lease", admin.ok("POST", "leases", LEASE).getString("lease"))
+                        .encode());
+        assertThat(rejected.statusCode()).isEqualTo(409);
+        assertThat(rejected.body()).contains("data limit of", "latchkey memory");
         assertThat(admin.get("memory").getJsonArray("scopes").getJsonObject(0).getString("path"))
                 .isEqualTo("/locks/mail");
     }
 
     @Test
     void several_namespaces_of_one_team_leave_the_reserve_to_others() throws Exception {
+        admin.ok("PUT", "namespaces/mail0/keys/mode", "good".repeat(2_000));
+        admin.ok("PUT", "namespaces/mail0/keys/mode", "bad");
         int keys = 0;
         while (send(mail, "PUT", "namespaces/mail" + keys % 3 + "/keys/k" + keys, "x".repeat(4_000)) == 201) {
             assertThat(++keys).isLessThan(ATTEMPTS_MAX);
         }
-        assertThat(percentUsed()).isBetween(99L, 100L);
+        assertThat(percentUsed()).isBetween(99L, 104L);
+        assertThat(send(mail, "POST", "namespaces/mail0/releases/2/undo", "{}")).isBetween(200, 201);
         assertOtherTeamWorks();
     }
 

@@ -14,7 +14,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -151,12 +150,9 @@ public final class StatusCommand extends ApiCommand {
                             each.text(each.used),
                             each.text(each.max),
                             String.valueOf(each.percent())));
-            String shares = capacity.path("shares").properties().stream()
-                    .map(share -> share.getKey() + " " + share.getValue().asLong() / Capacity.MB)
-                    .collect(Collectors.joining(", "));
-            if (!shares.isEmpty()) {
+            if (capacity.has("heapBytes")) {
                 heaps.add("server " + node + " heap: "
-                        + capacity.path("heapBytes").asLong() / Capacity.MB + " MB; budgets in MB: " + shares);
+                        + capacity.path("heapBytes").asLong() / Capacity.MB + " MB");
             }
         }
         lines.add("");

@@ -10,7 +10,7 @@ import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WritePlan;
-import io.latchkey.zab.runtime.WritePriority;
+import io.latchkey.zab.runtime.leader.DataLimit;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Preparer;
@@ -52,7 +52,10 @@ public final class WriteSimulator {
         private final DataTree initial;
         private final Provenance by;
         private final long nowMs;
-        private final long reservedBytes;
+
+        /** Like that of a new leader, because only the leader knows how much of an allowance is left. */
+        private final DataLimit dataLimit;
+
         private DataTree tree;
         private long chargedBytes;
 
@@ -61,7 +64,8 @@ public final class WriteSimulator {
             this.tree = initial;
             this.by = by;
             this.nowMs = nowMs;
-            this.reservedBytes = reservedBytes;
+            dataLimit =
+                    new DataLimit(() -> dataBytesMax.applyAsLong(initial) - reservedBytes, new WritePriorities(stores));
         }
 
         ConfigTree tree() {
@@ -98,7 +102,9 @@ public final class WriteSimulator {
             } else if (error != ErrorCode.OK) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NOT_ACCEPTED, "the leader would reject it with " + error);
-            } else if (addsData && !fits(applied, submission, limit, useReserve)) {
+            } else if (!dataLimit.admits(submission, tree, applied)
+                    && addsData
+                    && !(useReserve && isUrgent(applied, submission))) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NOT_ACCEPTED,
                         "it would exceed the data limit of the cluster, " + limit
@@ -108,22 +114,10 @@ public final class WriteSimulator {
             charge(limit);
         }
 
-        private boolean fits(DataTree.Applied applied, Submission submission, long limit, boolean useReserve) {
-            long bytes = applied.tree().memoryBytes() + reservedBytes;
-            if (bytes <= limit
-                    || (bytes <= limit / 100 * WritePriority.BYSTANDER_DATA.ceiling
-                            && new DataShortage(tree, limit).isBystander(applied.changes()))) {
-                return true;
-            }
-            return (useReserve || bytes <= limit / 100 * WritePriority.CORRECTION.ceiling)
-                    && ChangeEffects.urgency(
-                                    stores,
-                                    tree,
-                                    applied.tree(),
-                                    applied.changes(),
-                                    submission.caller(),
-                                    submission.note())
-                            != ChangeEffects.Urgency.ORDINARY;
+        private boolean isUrgent(DataTree.Applied applied, Submission submission) {
+            return ChangeEffects.urgency(
+                            stores, tree, applied.tree(), applied.changes(), submission.caller(), submission.note())
+                    != ChangeEffects.Urgency.ORDINARY;
         }
 
         private void charge(long limit) {

@@ -1,6 +1,5 @@
 package io.latchkey.server.common;
 
-import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +20,7 @@ public final class ExpansionBudget {
     private static final ThreadLocal<@Nullable ExpansionBudget> CURRENT = new ThreadLocal<>();
 
     private final long limit;
-    private final LongUnaryOperator grant;
-    private long granted;
+    private final long granted;
     private long documentLimit = Long.MAX_VALUE;
     private long used;
     private long copied;
@@ -49,21 +47,33 @@ public final class ExpansionBudget {
         }
     }
 
-    private ExpansionBudget(long limit, LongUnaryOperator grant) {
+    /** Unwinds an attempt. Only {@link ExpansionQueue} may catch it. */
+    static final class AbandonedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final long neededBytes;
+
+        AbandonedException(long neededBytes) {
+            super(null, null, false, false);
+            this.neededBytes = neededBytes;
+        }
+    }
+
+    private ExpansionBudget(long limit, long granted) {
         this.limit = limit;
-        this.grant = grant;
+        this.granted = granted;
     }
 
     /** Runs a task with its own limit, without waiting for other tasks. */
     public static <T extends @Nullable Object, E extends Exception> T within(long limit, Work<T, E> work) throws E {
-        return within(limit, needed -> Long.MAX_VALUE, work);
+        return within(limit, Long.MAX_VALUE, work);
     }
 
-    /** @param grant maps the bytes that the task needs to those that it may use before it asks again, or throws */
-    static <T extends @Nullable Object, E extends Exception> T within(
-            long limit, LongUnaryOperator grant, Work<T, E> work) throws E {
+    /** @param granted the bytes above which the task is abandoned, so that it can wait for more */
+    static <T extends @Nullable Object, E extends Exception> T within(long limit, long granted, Work<T, E> work)
+            throws E {
         ExpansionBudget outer = CURRENT.get();
-        CURRENT.set(new ExpansionBudget(limit, grant));
+        CURRENT.set(new ExpansionBudget(limit, granted));
         try {
             return work.run();
         } finally {
@@ -180,7 +190,7 @@ public final class ExpansionBudget {
 
     private void requestMemory() {
         if (used + copied > granted) {
-            granted = grant.applyAsLong(used + copied);
+            throw new AbandonedException(used + copied);
         }
     }
 }

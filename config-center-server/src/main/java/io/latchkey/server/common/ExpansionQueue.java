@@ -1,5 +1,6 @@
 package io.latchkey.server.common;
 
+import io.latchkey.server.common.ExpansionBudget.AbandonedException;
 import io.latchkey.server.common.ExpansionBudget.ExceededException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -16,37 +17,33 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.LongUnaryOperator;
 
 /**
  * Runs the tasks that expand their input, each under an {@link ExpansionBudget}, as many at a time as fit in memory.
  *
  * <p>What a task needs is unknown until it runs. It therefore starts with a small allowance, for which it never waits. If
- * it needs more, it is abandoned and starts again when the memory is reserved, so it must be free of side effects. A task
- * that needs more than the whole account runs alone. Clients take turns. Thread-safe.
+ * it needs more, it is abandoned and starts again in one of a few slots, so it must be free of side effects. A task that
+ * needs more than a slot takes all of them, and runs alone. Clients take turns. Thread-safe.
  */
 public final class ExpansionQueue {
     /** The number of threads bounds the sum of these allowances. */
     static final int SMALL_BYTES = 256 << 10;
 
     /** Leaves most of the worker threads to small tasks. */
-    private static final int RUNNING_MAX = 8;
-
-    /** Each attempt reserves this multiple of what the previous one needed, so few attempts are wasted. */
-    private static final int GROWTH = 4;
+    private static final int SLOTS = 4;
 
     /** Clients have timed out by then, and working for them would only delay the others. */
     private static final long WAIT_MS_MAX = 10_000;
 
     private final MemoryBudget budget;
-    private final MemoryAccount account;
+    private final MemoryAccount buffers;
     private final AtomicLong retainedBytes = new AtomicLong();
     private final Lock lock = new ReentrantLock();
 
     /** The waiting tasks by client, in the order of the clients' turns. */
     private final Map<String, Deque<Task<?>>> waiting = new LinkedHashMap<>();
 
-    private int running;
+    private int freeSlots = SLOTS;
 
     /**
      * @param client tasks of different clients take turns
@@ -60,9 +57,10 @@ public final class ExpansionQueue {
         }
     }
 
-    ExpansionQueue(MemoryBudget budget, MemoryAccount account) {
+    /** @param buffers counts the rejections */
+    ExpansionQueue(MemoryBudget budget, MemoryAccount buffers) {
         this.budget = budget;
-        this.account = account;
+        this.buffers = buffers;
     }
 
     /** Like {@link #run(Vertx, Job, Function, Callable)}, with the first attempt on the general worker pool. */
@@ -81,21 +79,14 @@ public final class ExpansionQueue {
             Vertx vertx, Job job, Function<Callable<Boolean>, Future<Boolean>> workers, Callable<T> work) {
         long retained = retainedBytes.getAndAdd(job.retainedBytes());
         Task<T> task = new Task<>(vertx.getOrCreateContext(), job, work);
-        if (job.retainedBytes() > BufferCharge.SMALL_BYTES && retained > account.limit()) {
+        if (job.retainedBytes() > BufferCharge.SMALL_BYTES && retained > budget.buffer()) {
             task.reject();
         } else if (job.expectedBytes() > SMALL_BYTES) {
             enqueue(task);
         } else {
-            workers.apply(() -> task.attempt(ExpansionQueue::grantSmall)).onComplete(task::attempted, task::fail);
+            workers.apply(() -> task.attempt(SMALL_BYTES)).onComplete(task::attempted, task::fail);
         }
         return task.result.future();
-    }
-
-    private static long grantSmall(long neededBytes) {
-        if (neededBytes > SMALL_BYTES) {
-            throw new AbandonedException(neededBytes);
-        }
-        return SMALL_BYTES;
     }
 
     private void enqueue(Task<?> task) {
@@ -134,11 +125,11 @@ public final class ExpansionQueue {
         List<Runnable> admitted = new ArrayList<>();
         lock.lock();
         try {
-            while (!waiting.isEmpty() && running < RUNNING_MAX) {
+            while (!waiting.isEmpty()) {
                 Deque<Task<?>> tasks = waiting.values().iterator().next();
                 Task<?> task = tasks.element();
-                long bytes = Math.min(task.wantedBytes, account.limit());
-                if (running > 0 && !account.hasCapacity(bytes)) {
+                int slots = task.wantedBytes <= slotBytes() ? 1 : SLOTS;
+                if (slots > freeSlots) {
                     break;
                 }
                 tasks.remove();
@@ -146,9 +137,8 @@ public final class ExpansionQueue {
                 if (!tasks.isEmpty()) {
                     waiting.put(task.job.client(), tasks);
                 }
-                running++;
-                Reservation memory = account.reserve(bytes);
-                admitted.add(() -> task.start(memory));
+                freeSlots -= slots;
+                admitted.add(() -> task.start(slots));
             }
         } finally {
             lock.unlock();
@@ -156,28 +146,14 @@ public final class ExpansionQueue {
         admitted.forEach(Runnable::run);
     }
 
-    /** A task that holds the whole account runs alone, and only its own limit applies. */
-    private long grantLarge(Reservation memory, long neededBytes) {
-        lock.lock();
-        try {
-            if (neededBytes > memory.bytes()) {
-                long bytes = Math.min(2 * neededBytes, account.limit());
-                if (running > 1 && !account.hasCapacity(bytes - memory.bytes())) {
-                    throw new AbandonedException(neededBytes);
-                }
-                memory.resize(bytes);
-            }
-            return memory.bytes() >= account.limit() ? Long.MAX_VALUE : memory.bytes();
-        } finally {
-            lock.unlock();
-        }
+    private long slotBytes() {
+        return budget.buffer() / SLOTS;
     }
 
-    private void release(Reservation memory) {
+    private void release(int slots) {
         lock.lock();
         try {
-            memory.close();
-            running--;
+            freeSlots += slots;
         } finally {
             lock.unlock();
         }
@@ -202,23 +178,23 @@ public final class ExpansionQueue {
         }
 
         /** Returns false if the task must start again with more memory. */
-        boolean attempt(LongUnaryOperator grant) throws Exception {
+        boolean attempt(long grantedBytes) throws Exception {
             try {
-                T value = ExpansionBudget.within(budget.expansion(job.dataBytes()), grant, work::call);
+                T value = ExpansionBudget.within(budget.expansion(job.dataBytes()), grantedBytes, work::call);
                 completion = () -> result.complete(value);
                 return true;
             } catch (AbandonedException e) {
-                wantedBytes = GROWTH * e.neededBytes;
+                wantedBytes = e.neededBytes;
                 return false;
             }
         }
 
         /** The next task starts only after the handlers of the result, which charge a response to its own account. */
-        void start(Reservation memory) {
+        void start(int slots) {
             started = true;
             context.owner().cancelTimer(timer);
-            context.executeBlocking(() -> attempt(needed -> grantLarge(memory, needed)), false)
-                    .andThen(done -> release(memory))
+            context.executeBlocking(() -> attempt(slots == SLOTS ? Long.MAX_VALUE : slotBytes()), false)
+                    .andThen(done -> release(slots))
                     .onComplete(this::attempted, this::fail)
                     .onComplete(done -> startWaiting());
         }
@@ -233,25 +209,13 @@ public final class ExpansionQueue {
         }
 
         void reject() {
-            account.rejected();
+            buffers.rejected();
             fail(new ExceededException("too many large requests are waiting for memory; retry later", false));
         }
 
         void fail(Throwable cause) {
             retainedBytes.addAndGet(-job.retainedBytes());
             result.fail(cause);
-        }
-    }
-
-    /** Unwinds an attempt. Nothing but this class may catch it. */
-    private static final class AbandonedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        private final long neededBytes;
-
-        AbandonedException(long neededBytes) {
-            super(null, null, false, false);
-            this.neededBytes = neededBytes;
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.latchkey.server.common;
 
 import io.latchkey.zab.tree.DataTree;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * Divides the heap among the parts of a server. Every limit that depends on the heap size is defined here; {@link
@@ -77,8 +75,8 @@ public record MemoryBudget(long heapBytes) {
         return heapBytes / 10;
     }
 
-    /** Bodies of HTTP requests in progress, including their parsed copies. */
-    public long http() {
+    /** One part of {@link #buffers}: requests on the client port, HTTP request bodies, or unsent responses. */
+    public long buffer() {
         return heapBytes / 16;
     }
 
@@ -94,16 +92,6 @@ public record MemoryBudget(long heapBytes) {
      */
     public long expansion(long dataBytes) {
         return heapBytes / 8 + Math.max(0, data() - dataBytes) / 4 * 3;
-    }
-
-    /** Requests on the client port that are being received or wait for their response. */
-    public long requests() {
-        return heapBytes / 16;
-    }
-
-    /** Responses and events that wait to be sent, on all ports. */
-    public long responses() {
-        return heapBytes / 16;
     }
 
     /** Encoded output that the sockets have not accepted yet, on all ports. It is stored off the heap. */
@@ -133,19 +121,5 @@ public record MemoryBudget(long heapBytes) {
 
     public static int httpClientBytes(boolean tls) {
         return HTTP_CLIENT_BYTES + (tls ? TLS_BYTES : 0);
-    }
-
-    /** The limits in bytes, by name. {@link MemoryLedger#accounts} has the remaining ones. */
-    public Map<String, Long> shares() {
-        Map<String, Long> shares = new LinkedHashMap<>();
-        shares.put("data", data());
-        shares.put("clients", (long) clients() * CLIENT_BYTES);
-        shares.put("snapshot", snapshot());
-        shares.put("history", history());
-        shares.put("pending", pending());
-        shares.put("unsent", unsent());
-        shares.put("unseen", unseen());
-        shares.put("http", http());
-        return shares;
     }
 }

@@ -21,16 +21,14 @@ public final class MemoryLedger {
     public final MemoryAccount httpClients;
     public final MemoryAccount watches;
 
-    /** The sum of {@link #requests}, {@link #httpBodies}, {@link #rendering} and {@link #responses}. */
+    /** The sum of {@link #requests}, {@link #httpBodies} and {@link #responses}. */
     public final MemoryAccount buffers;
 
     public final MemoryAccount requests;
     public final MemoryAccount httpBodies;
-    public final MemoryAccount rendering;
     public final MemoryAccount responses;
     public final MemoryAccount sendBuffers;
 
-    /** Runs the tasks that are charged to {@link #rendering}. */
     public final ExpansionQueue expansions;
 
     public MemoryLedger(MemoryBudget budget) {
@@ -49,17 +47,12 @@ public final class MemoryLedger {
         watches = new MemoryAccount(
                 "watches", "watches and subscriptions", budget.watches(), budget.watches() / 16, connectionState);
         buffers = new MemoryAccount("buffers", "requests and responses together", budget.buffers(), null);
-        requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), buffers);
-        httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), buffers);
-        rendering = new MemoryAccount(
-                "rendering",
-                "large documents that are being parsed and responses that are being built",
-                budget.responses(),
-                buffers);
-        responses = new MemoryAccount(
-                "responses", "responses and events that wait to be sent", budget.responses(), buffers);
+        requests = new MemoryAccount("requests", "requests on the client port", budget.buffer(), buffers);
+        httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.buffer(), buffers);
+        responses =
+                new MemoryAccount("responses", "responses and events that wait to be sent", budget.buffer(), buffers);
         sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
-        expansions = new ExpansionQueue(budget, rendering);
+        expansions = new ExpansionQueue(budget, buffers);
     }
 
     /**
@@ -83,18 +76,10 @@ public final class MemoryLedger {
         return connectionState.used() + buffers.used();
     }
 
+    /** Returns each account, followed by its parts. */
     public List<MemoryAccount> accounts() {
         return List.of(
-                clients,
-                httpClients,
-                watches,
-                connectionState,
-                requests,
-                httpBodies,
-                rendering,
-                responses,
-                buffers,
-                sendBuffers);
+                connectionState, clients, httpClients, watches, buffers, requests, httpBodies, responses, sendBuffers);
     }
 
     /** Warnings about long-lived state that is close to its limit. Buffers fill up briefly in normal operation. */

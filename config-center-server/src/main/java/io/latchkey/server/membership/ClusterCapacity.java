@@ -91,7 +91,7 @@ public final class ClusterCapacity {
                 + (smallest == null ? "this server's heap" : "the smallest heap (server " + smallest + ")") + ", "
                 + bytes / MB + " of " + max / MB + " MB: "
                 + (isFull(bytes, max)
-                        ? "writes that add data are rejected; reads, locks and deletions continue. "
+                        ? "writes that add data are rejected once a namespace or scope has used its allowance of 2 percent. "
                         : "at 100 percent, writes that add data are rejected. ")
                 + "Run 'latchkey memory' to see what uses the memory and to free it, or increase the heap (-Xmx in"
                 + " jvm.options)";

@@ -28,4 +28,11 @@ public record ClusterView(
     public long dataBytesMax(DataTree tree) {
         return status.capacity().bytesMax(membership.of(tree));
     }
+
+    /** Explains to a client why the leader has rejected its lock or lease. */
+    public String dataLimitAdvice(DataTree tree) {
+        return "the cluster has reached its data limit of " + dataBytesMax(tree) / 1_000_000
+                + " MB; release unused locks and leases, run 'latchkey memory' to see what to free, or increase the heap"
+                + " (-Xmx in jvm.options)";
+    }
 }

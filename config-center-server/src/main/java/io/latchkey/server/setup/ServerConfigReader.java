@@ -161,7 +161,7 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
                 Objects.requireNonNullElse(settings.find(Settings.HTTP_CONNECTIONS_MAX), memory.httpClients(tls));
         int waiting = Objects.requireNonNullElse(
                 settings.find(Settings.HTTP_WAITING_MAX), connections - connections / RESERVED_CONNECTIONS_DIVISOR);
-        HttpLimits limits = HttpLimits.DEFAULT.withMemory(memory.http()).withConnections(connections, waiting);
+        HttpLimits limits = HttpLimits.DEFAULT.withMemory(memory.buffer()).withConnections(connections, waiting);
         return new HttpConfig(
                 settings.get(Settings.HTTP_ADDRESS),
                 settings.get(Settings.HTTP_PORT),

@@ -32,8 +32,11 @@ class WritePrioritiesTest {
     private final Preparer preparer = new Preparer(List.of());
     private DataTree tree = DataTree.empty();
     private long max = Long.MAX_VALUE;
-    private final DataLimit limit =
-            new DataLimit(() -> max, new WritePriorities(new PendingStores(new DraftRecords())));
+    private DataLimit limit = newLeader();
+
+    private DataLimit newLeader() {
+        return new DataLimit(() -> max, new WritePriorities(new PendingStores(new DraftRecords())));
+    }
 
     @BeforeEach
     void fill() {
@@ -43,20 +46,89 @@ class WritePrioritiesTest {
             assertThat(submit(create("/latchkey/" + directory, CreateMode.PERSISTENT, 0)))
                     .isTrue();
         }
+        for (String path : List.of("/b", "/c", "/locks/mail", "/locks/mail/a", "/locks/pay", "/locks/pay/a")) {
+            submit(create(path, CreateMode.PERSISTENT, 0));
+        }
         max = tree.memoryBytes();
     }
 
+    /** Lowers the limit, as a server with a smaller heap does. */
+    private void setUsage(int percent) {
+        max = tree.memoryBytes() * 100 / percent - 100;
+    }
+
+    private long percentUsed() {
+        return tree.memoryBytes() * 100 / max;
+    }
+
+    private int floodData(String parent) {
+        return flood(_ -> create(parent + "/", CreateMode.PERSISTENT_SEQUENTIAL, 100));
+    }
+
+    private int floodLocks(String queue) {
+        return flood(_ -> create(queue + "/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100));
+    }
+
     @Test
-    void only_writes_that_shrink_the_tree_are_admitted_at_the_data_limit() {
-        assertThat(submit(create("/b", CreateMode.PERSISTENT, 0))).isFalse();
-        max -= 10_000;
+    void one_consumer_can_fill_the_cluster_and_stops_at_the_limit() {
+        max *= 2;
+        floodData("/b");
+        assertThat(tree.memoryBytes()).isBetween(max - 1_000, max);
+    }
+
+    @Test
+    void small_leak_stops_without_stopping_a_large_application_or_its_own_locks() {
+        assertThat(floodData("/b")).isPositive();
+        assertThat(percentUsed()).isLessThanOrEqualTo(102);
+
+        assertThat(floodData("/a")).isPositive();
+        assertThat(floodLocks("/b")).isPositive();
+        assertThat(floodLocks("/locks/mail/a")).isPositive();
+        assertThat(floodLocks("/locks/pay/a")).isPositive();
+    }
+
+    @Test
+    void generated_names_share_two_allowances_and_leave_existing_consumers_theirs() {
+        assertThat(flood(i -> create("/name" + i, CreateMode.PERSISTENT, 100))).isPositive();
+        assertThat(percentUsed()).isBetween(103L, 104L);
+        assertThat(floodData("/b")).isPositive();
+    }
+
+    @Test
+    void consumer_that_frees_what_it_adds_is_never_rejected() {
+        for (int i = 0; i < 100; i++) {
+            String scope = "/locks/scope" + i;
+            assertThat(submit(new Request.Multi(List.of(
+                            create(scope, CreateMode.CONTAINER, 0),
+                            create(scope + "/lock", CreateMode.CONTAINER, 0),
+                            create(scope + "/lock/entry", CreateMode.EPHEMERAL, 100)))))
+                    .isTrue();
+            for (String path : List.of(scope + "/lock/entry", scope + "/lock", scope)) {
+                submit(new Request.Delete(path, Request.ANY_VERSION));
+            }
+        }
+    }
+
+    @Test
+    void new_leaders_grant_new_allowances_only_up_to_the_ceiling() {
+        for (int leader = 0; leader < 10; leader++) {
+            limit = newLeader();
+            floodData("/b");
+        }
+        assertThat(percentUsed()).isBetween(109L, 110L);
+    }
+
+    @Test
+    void only_writes_that_shrink_the_tree_are_admitted_above_the_ceiling() {
+        setUsage(111);
+        assertThat(submit(create("/d", CreateMode.PERSISTENT, 0))).isFalse();
         assertThat(submit(new Request.SetData("/a", new byte[LARGE + 1], Request.ANY_VERSION)))
                 .isFalse();
         assertThat(submit(new Request.SetData("/a", new byte[LARGE - 1], Request.ANY_VERSION)))
                 .isTrue();
         assertThat(submit(new Request.Multi(List.of(
                         new Request.Delete("/a", Request.ANY_VERSION),
-                        create("/b", CreateMode.PERSISTENT, LARGE / 2)))))
+                        create("/d", CreateMode.PERSISTENT, LARGE / 2)))))
                 .isTrue();
     }
 
@@ -68,7 +140,7 @@ class WritePrioritiesTest {
         submit(create("/latchkey/drafts/app", CreateMode.PERSISTENT, 0));
         submit(new Request.Create(
                 path, (head + "\"version\":1}").getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT));
-        max = tree.memoryBytes() * 100 / 103;
+        setUsage(111);
 
         assertThat(submit(new Request.SetData(
                         path, (head + "\"version\":2}\na much longer value").getBytes(StandardCharsets.UTF_8), -1)))
@@ -80,29 +152,26 @@ class WritePrioritiesTest {
 
     @Test
     void only_listed_requests_may_use_the_reserve() {
-        assertThat(flood(i -> create("/latchkey/unknown/" + i, CreateMode.PERSISTENT, 0)))
-                .as("writes of a bystander")
-                .isPositive();
+        setUsage(111);
         for (String path : List.of("drafts/app", "gray/app", "namespaces/app/formats", "unknown/feature")) {
             assertThat(submit(create("/latchkey/" + path, CreateMode.PERSISTENT, 1)))
                     .as(path)
                     .isFalse();
         }
-        assertThat(submit(create("/ephemeral", CreateMode.EPHEMERAL, 0))).isFalse();
-        assertThat(submit(create("/container", CreateMode.CONTAINER, 1))).isFalse();
         assertThat(submit(create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 5_000)))
                 .isFalse();
         assertThat(submit(new Request.SetAcl("/a", acl(100), Request.ANY_VERSION)))
                 .isFalse();
         assertThat(submit(new Request.Multi(List.of(
                         create("/latchkey/access/one", CreateMode.PERSISTENT, 1),
-                        create("/b", CreateMode.PERSISTENT, 1)))))
+                        create("/d", CreateMode.PERSISTENT, 1)))))
                 .isFalse();
     }
 
     @Test
     void minimum_hold_is_admitted_at_the_data_limit() {
-        String prefix = "/locks/_c_11111111-1111-8111-8111-111111111111-delay1-lock-";
+        setUsage(111);
+        String prefix = "/locks/pay/a/_c_11111111-1111-8111-8111-111111111111-delay1-lock-";
         submit(create(prefix, CreateMode.EPHEMERAL_SEQUENTIAL, 10));
         submit(MinHold.request(prefix + "0000000000", new MinHoldRequest(60_000, "key")));
         submit(new Request.Delete(prefix + "0000000000", Request.ANY_VERSION));
@@ -112,6 +181,7 @@ class WritePrioritiesTest {
 
     @Test
     void purge_marker_is_admitted_at_the_data_limit() {
+        setUsage(111);
         assertThat(submit(create(ReservedPath.DELETED_KEYS, CreateMode.PERSISTENT, 10)))
                 .isTrue();
         assertThat(submit(new Request.SetData(ReservedPath.DELETED_KEYS, new byte[40], Request.ANY_VERSION)))
@@ -120,32 +190,23 @@ class WritePrioritiesTest {
 
     @Test
     void flood_of_one_write_class_leaves_capacity_for_higher_priority_classes() {
-        assertThat(flood(i -> create("/latch-", CreateMode.EPHEMERAL_SEQUENTIAL, 10)))
-                .isPositive();
-        assertThat(flood(i -> create("/container" + i, CreateMode.CONTAINER, 0)))
-                .isPositive();
-        assertThat(flood(i -> create("/latchkey/access/" + i, CreateMode.PERSISTENT, 100)))
-                .isPositive();
-        assertThat(tree.memoryBytes()).isLessThan(max * 113 / 100);
-        assertThat(flood(i -> create("/latchkey/history/" + i, CreateMode.PERSISTENT, 0)))
-                .isPositive();
-        assertThat(flood(i -> create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))
-                .isPositive();
+        setUsage(109);
+        assertThat(floodData("/b")).isPositive();
+        assertThat(floodData("/c")).isZero();
+        assertThat(floodData("/latchkey/history")).isPositive();
+        assertThat(floodLocks("/locks/pay/a")).isPositive();
         flood(i -> new Request.OpenSession(SESSION + 1 + i, new byte[16], 10_000));
-        assertThat(tree.memoryBytes()).isLessThanOrEqualTo(max * 125 / 100);
+        assertThat(tree.memoryBytes()).isLessThanOrEqualTo(max * 130 / 100);
     }
 
     @Test
     void history_access_and_lock_znodes_are_admitted_after_the_data_limit_is_halved() {
         max /= 2;
-        assertThat(flood(i -> create("/latchkey/history/" + i, CreateMode.PERSISTENT, 0)))
-                .isPositive();
+        assertThat(submit(create("/latchkey/history/x", CreateMode.PERSISTENT, 0)))
+                .isTrue();
         assertThat(flood(i -> create("/latchkey/access/" + i, CreateMode.PERSISTENT, 100)))
                 .isPositive();
-        assertThat(flood(i -> create("/container" + i, CreateMode.CONTAINER, 0)))
-                .isPositive();
-        assertThat(flood(i -> create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))
-                .isPositive();
+        assertThat(floodLocks("/locks/pay/a")).isPositive();
         assertThat(tree.memoryBytes()).isLessThan(max * 211 / 100);
     }
 

@@ -49,7 +49,6 @@ class ExpansionQueueTest {
     void task_beyond_the_limit_fails_with_an_error_that_names_it() throws Exception {
         assertThat(await(charge(LIMIT))).isTrue();
         assertThatThrownBy(() -> await(charge(LIMIT + 1))).hasMessageContaining("limit of 20 MB");
-        assertThat(ledger.rendering.used()).isZero();
     }
 
     @Test
@@ -57,13 +56,13 @@ class ExpansionQueueTest {
         assertThat(await(ledger.expansions.run(vertx, new Job("a", 0), () -> {
                     ExpansionBudget.charge(LIMIT + BUDGET.data() / 2);
                     ExpansionBudget.chargeCopy(BUDGET.data());
-                    return ledger.rendering.used();
+                    return true;
                 })))
-                .isEqualTo(ledger.rendering.limit());
+                .isTrue();
     }
 
     @Test
-    void task_that_outgrows_the_account_starts_again_when_it_can_run_alone() throws Exception {
+    void task_that_outgrows_its_slot_starts_again_when_it_can_run_alone() throws Exception {
         Future<Boolean> first = run("a", MB, 0, release::join);
         CompletableFuture<Boolean> grewAtOnce = new CompletableFuture<>();
         Future<Boolean> second = run("b", MB, 0, () -> {
@@ -80,7 +79,6 @@ class ExpansionQueueTest {
 
         assertThat(await(first)).isTrue();
         assertThat(await(second)).isTrue();
-        assertThat(ledger.rendering.used()).isZero();
     }
 
     @Test
@@ -101,7 +99,7 @@ class ExpansionQueueTest {
 
     @Test
     void memory_that_waiting_tasks_retain_is_bounded() throws Exception {
-        Future<Boolean> first = run("a", LIMIT, ledger.rendering.limit() + 1, release::join);
+        Future<Boolean> first = run("a", LIMIT, BUDGET.buffer() + 1, release::join);
 
         assertThatThrownBy(() -> await(run("a", 0, MB, () -> {}))).hasMessageContaining("retry later");
         release.complete(null);

@@ -92,8 +92,7 @@ class ClusterCapacityTest {
                         "latchkey memory");
         DataTree full = tree((int) capacity.bytesMax(MEMBERS));
         assertThat(capacity.isFull(full, MEMBERS)).isTrue();
-        assertThat(capacity.alert(full, MEMBERS))
-                .contains("writes that add data are rejected; reads, locks and deletions continue");
+        assertThat(capacity.alert(full, MEMBERS)).contains("writes that add data are rejected once");
         capacity.recordLimit(2, capacity.bytesMax(MEMBERS) / 2);
         assertThat(capacity.alert(full, MEMBERS)).contains("the smallest heap (server 2)");
     }

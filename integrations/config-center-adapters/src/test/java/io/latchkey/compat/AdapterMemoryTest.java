@@ -3,7 +3,6 @@ package io.latchkey.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.ExpansionQueue;
-import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.http.HttpTestClient;
 import io.latchkey.server.http.HttpTestServer;
 import java.net.http.HttpResponse;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Responses that worker threads build must wait for the {@code rendering} account, or a crowd exhausts the heap. */
+/** Responses that worker threads build must wait in the {@link ExpansionQueue}, or a crowd exhausts the heap. */
 @TestInstance(Lifecycle.PER_CLASS)
 class AdapterMemoryTest {
     private static final String FILE = "tenant=large&group=DEFAULT_GROUP&dataId=a.txt";
@@ -32,7 +31,6 @@ class AdapterMemoryTest {
 
     private final HttpTestServer server =
             new HttpTestServer(Map.of(AdapterSettings.ENABLED, "spring-cloud-config,apollo,nacos"));
-    private final MemoryAccount rendering = server.ledger().rendering;
 
     @BeforeAll
     void publish() {
@@ -49,11 +47,11 @@ class AdapterMemoryTest {
         return server.client().sendAsync(server.request(path).build(), HttpTestClient.TEXT);
     }
 
-    /** Runs a task that holds the whole account until the result is completed. */
-    private CompletableFuture<Void> occupyAccount() {
+    /** Runs a task that holds all slots until the result is completed. */
+    private CompletableFuture<Void> occupySlots() {
         CompletableFuture<Void> started = new CompletableFuture<>();
         CompletableFuture<Void> release = new CompletableFuture<>();
-        server.ledger().expansions.run(server.vertx(), new ExpansionQueue.Job("other", 0, rendering.limit(), 0), () -> {
+        server.ledger().expansions.run(server.vertx(), new ExpansionQueue.Job("other", 0, Long.MAX_VALUE, 0), () -> {
             started.complete(null);
             release.join();
             return true;
@@ -78,7 +76,7 @@ class AdapterMemoryTest {
     void large_response_waits_for_memory(String path) throws Exception {
         assertThat(server.get(path).statusCode()).isEqualTo(200);
         CompletableFuture<HttpResponse<String>> response;
-        CompletableFuture<Void> release = occupyAccount();
+        CompletableFuture<Void> release = occupySlots();
         try {
             response = getAsync(path);
             assertThat(response.thenApply(HttpResponse::statusCode)).failsWithin(UNHINDERED);
@@ -90,7 +88,7 @@ class AdapterMemoryTest {
 
     @Test
     void small_responses_do_not_wait_for_large_ones() {
-        CompletableFuture<Void> release = occupyAccount();
+        CompletableFuture<Void> release = occupySlots();
         try {
             List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
                             () -> getAsync("/nacos/v1/cs/configs?search=blur&tenant=small"))
@@ -100,19 +98,6 @@ class AdapterMemoryTest {
                     .allSatisfy(each -> assertThat(each.join().statusCode()).isEqualTo(200));
         } finally {
             release.complete(null);
-        }
-    }
-
-    @Test
-    void page_that_exceeds_the_account_is_still_served() {
-        long limit = rendering.limit();
-        rendering.setLimit(1);
-        try {
-            assertThat(server.get("/nacos/v1/cs/configs?search=blur&tenant=large")
-                            .statusCode())
-                    .isEqualTo(200);
-        } finally {
-            rendering.setLimit(limit);
         }
     }
 }

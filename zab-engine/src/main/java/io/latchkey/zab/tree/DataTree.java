@@ -65,7 +65,6 @@ public final class DataTree {
             QueueIndex queues,
             QuotaIndex quotas,
             NamespaceIndex namespaces,
-            PrefixIndex prefixes,
             PersistentSet<String> reapable,
             PersistentSet<String> timeToLivePaths) {
         static final Indexes EMPTY = new Indexes(
@@ -73,7 +72,6 @@ public final class DataTree {
                 QueueIndex.EMPTY,
                 QuotaIndex.EMPTY,
                 NamespaceIndex.EMPTY,
-                PrefixIndex.EMPTY,
                 ExtensionsKt.persistentHashSetOf(),
                 ExtensionsKt.persistentHashSetOf());
     }
@@ -274,26 +272,6 @@ public final class DataTree {
     /** Returns an unordered view of the usage of all namespaces, in constant time. */
     public Map<String, NamespaceUse> namespaceUses() {
         return indexes.namespaces().all();
-    }
-
-    /**
-     * Returns the prefix that a znode is charged to: its scope, such as {@code /locks/prod}, or otherwise its top-level
-     * ancestor. The session bindings of one credential share a prefix that is not a path.
-     *
-     * @return null for configuration and the server's records
-     */
-    public static @Nullable String prefixOf(String path, ZNode node) {
-        return PrefixIndex.prefixOf(path, node);
-    }
-
-    /** Returns an unordered view of the prefixes that use at least 64 KiB, in constant time. */
-    public Map<String, PrefixUse> largePrefixes() {
-        return Collections.unmodifiableMap(indexes.prefixes().large());
-    }
-
-    /** Returns the total usage of the prefixes that are not in {@link #largePrefixes}. */
-    public PrefixUse smallPrefixes() {
-        return indexes.prefixes().smallTotal();
     }
 
     /** Returns an unordered view of the containers that once had a child and are now empty, in constant time. */

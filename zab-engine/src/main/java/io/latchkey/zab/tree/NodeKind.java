@@ -22,7 +22,7 @@ public enum NodeKind {
     }
 
     /** Returns whether the node can have children. */
-    boolean allowsChildren() {
+    public boolean allowsChildren() {
         return this == PERSISTENT || this == CONTAINER;
     }
 

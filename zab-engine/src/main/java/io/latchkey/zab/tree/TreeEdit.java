@@ -28,7 +28,6 @@ final class TreeEdit {
     private QueueIndex queues;
     private QuotaIndex quotas;
     private NamespaceIndex namespaces;
-    private PrefixIndex prefixes;
     private PersistentSet<String> reapable;
     private PersistentSet<String> timeToLivePaths;
     /** The cached current tree, or null if it has not been requested since the last step. */
@@ -48,7 +47,6 @@ final class TreeEdit {
         queues = from.indexes.queues();
         quotas = from.indexes.quotas();
         namespaces = from.indexes.namespaces();
-        prefixes = from.indexes.prefixes();
         reapable = from.indexes.reapable();
         timeToLivePaths = from.indexes.timeToLivePaths();
         cachedTree = from;
@@ -74,7 +72,7 @@ final class TreeEdit {
         if (tree == null || tree.zxid() != zxid) {
             DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
             DataTree.Indexes indexes =
-                    new DataTree.Indexes(ephemerals, queues, quotas, namespaces, prefixes, reapable, timeToLivePaths);
+                    new DataTree.Indexes(ephemerals, queues, quotas, namespaces, reapable, timeToLivePaths);
             tree = new DataTree(zxid, root, totals, sessions, indexes);
             cachedTree = tree;
         }
@@ -212,11 +210,6 @@ final class TreeEdit {
             sessionScopedBytes += memory;
         }
         namespaces = namespaces.changed(path, was, now, memory);
-        if (was != null && now != null) {
-            prefixes = prefixes.changed(path, was, now, memory);
-        } else if (node != null) {
-            prefixes = prefixes.plus(path, node, memory);
-        }
     }
 
     private void delete(String path) {

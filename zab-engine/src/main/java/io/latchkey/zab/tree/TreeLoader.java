@@ -30,7 +30,6 @@ public final class TreeLoader {
     private EphemeralIndex ephemerals = EphemeralIndex.EMPTY;
     private QueueIndex queues = QueueIndex.EMPTY;
     private NamespaceIndex namespaces = NamespaceIndex.EMPTY;
-    private PrefixIndex prefixes = PrefixIndex.EMPTY;
     private @Nullable ZNode root;
     private long digest;
     private int nodes;
@@ -94,9 +93,6 @@ public final class TreeLoader {
         if (!done.entries.isEmpty()) {
             queues = queues.loading(done.path(), done.entries);
         }
-        if (done.childPrefix != null) {
-            prefixes = prefixes.plus(done.childPrefix, done.childUse);
-        }
         if (done.leases > 0) {
             queues = queues.loadingLeases(done.path(), done.leases);
         }
@@ -117,11 +113,6 @@ public final class TreeLoader {
         } else if (above.isAboveNamespaces) {
             NamespaceUse all = below.plus(NamespaceUse.of(node, memory));
             namespaces = namespaces.plus(above.pathOf(name), all);
-        }
-        if (above.childPrefix != null) {
-            above.childUse = above.childUse.plus(PrefixUse.of(node.kind(), memory));
-        } else if (!above.isInNamespace) {
-            prefixes = prefixes.plus(above.pathOf(name), node, memory);
         }
         above.enter(name, node);
         if (TimeToLive.of(node.acl()) > 0) {
@@ -178,13 +169,7 @@ public final class TreeLoader {
         }
         DataTree.Totals totals = new DataTree.Totals(digest, nodes, dataBytes, memoryBytes, sessionScopedBytes);
         DataTree.Indexes indexes = new DataTree.Indexes(
-                ephemerals,
-                queues,
-                QuotaIndex.of(top),
-                namespaces,
-                prefixes,
-                reapable.build(),
-                timeToLivePaths.build());
+                ephemerals, queues, QuotaIndex.of(top), namespaces, reapable.build(), timeToLivePaths.build());
         return new DataTree(zxid, top, totals, sessions.build(), indexes);
     }
 
@@ -203,10 +188,6 @@ public final class TreeLoader {
         /** Counted within namespaces only. */
         private NamespaceUse below = NamespaceUse.NONE;
 
-        /** The prefix of all descendants, if they share one. It saves building a path for each. */
-        private final @Nullable String childPrefix;
-
-        private PrefixUse childUse = PrefixUse.NONE;
         private int leases;
 
         OpenNode(String name, NodeView node, @Nullable OpenNode above) {
@@ -220,9 +201,6 @@ public final class TreeLoader {
             isAboveNamespaces = !isInNamespace
                     && pathLength <= NamespaceIndex.TOP_LENGTH_MAX
                     && NamespaceIndex.isNamespaceParent(path());
-            childPrefix = above == null || isInNamespace
-                    ? null
-                    : above.childPrefix != null ? above.childPrefix : PrefixIndex.prefixOfAllUnder(path(), node);
         }
 
         /** Verifies that a child with this name may come next. */

@@ -120,25 +120,6 @@ class TreeFormatTest {
     }
 
     @Test
-    void prefix_usage_tracks_changes_and_is_recomputed_on_read() throws IOException {
-        Leader leader = new Leader().as(new Caller(List.of(), true));
-        leader.open(1).in(1);
-        for (String path : List.of("/app", "/app/a", "/locks/s", "/locks/s/a", "/locks/s/a/b", "/config/x")) {
-            leader.create(path);
-            leader.create(path + "/entry", CreateMode.EPHEMERAL);
-            leader.setData(path + "/entry", "x".repeat(70_000));
-        }
-        leader.create("/latchkey/binding", CreateMode.EPHEMERAL);
-        leader.setData("/latchkey/binding", "x".repeat(70_000));
-        leader.setData("/latchkey/binding", "another credential");
-
-        DataTree tree = leader.tree();
-        assertThat(tree.largePrefixes()).containsOnlyKeys("/app", "/locks", "/locks/s");
-        assertThat(read(write(tree)).largePrefixes()).isEqualTo(tree.largePrefixes());
-        assertThat(read(write(tree)).smallPrefixes()).isEqualTo(tree.smallPrefixes());
-    }
-
-    @Test
     void empty_tree_round_trips() throws IOException {
         assertSame(read(write(DataTree.empty())), DataTree.empty());
     }

@@ -118,7 +118,8 @@ public record ClusterRoutes(HttpLoopContext loop) {
     private JsonObject capacity(DataTree tree) {
         ClusterCapacity capacity = loop.cluster().status().capacity();
         HttpUsage http = loop.dependencies().usage();
-        Map<String, Object> shares = new LinkedHashMap<>(capacity.budget().shares());
+        Map<String, Object> shares =
+                new LinkedHashMap<>(Map.of("data", capacity.budget().data()));
         capacity.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
         return new JsonObject()
                 .put("heapBytes", capacity.budget().heapBytes())

@@ -41,9 +41,9 @@ final class ClusterWarnings {
                     "the disk is nearly full, so this server is read-only unless another voter has space; free disk space");
         }
         add("disk-stalled", hungDisk(status));
-        String memory =
-                cluster.status().capacity().alert(tree, cluster.membership().of(tree));
-        add("memory", memory == null ? null : memory + largestScope(tree, caller));
+        add(
+                "memory",
+                cluster.status().capacity().alert(tree, cluster.membership().of(tree)));
         addAll("quota", NamespaceQuota.of(cluster.dataBytesMax(tree)).alerts(tree));
         addAll("memory", loop.dependencies().ledger().alerts());
         addAll("server-down", disconnectedServers(loop));
@@ -83,14 +83,6 @@ final class ClusterWarnings {
 
     private void addAll(String kind, Collection<String> messages) {
         messages.forEach(message -> add(kind, message));
-    }
-
-    private static String largestScope(DataTree tree, AuthenticatedCaller caller) {
-        return MemoryRoutes.scopes(tree, caller).stream()
-                .findFirst()
-                .map(scope -> ". The largest scope is " + scope.getKey() + ", with "
-                        + scope.getValue().bytes() * 100 / tree.memoryBytes() + " percent of the data")
-                .orElse("");
     }
 
     private static @Nullable String hungDisk(EngineStatus status) {

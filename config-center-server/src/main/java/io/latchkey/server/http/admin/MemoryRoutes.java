@@ -28,7 +28,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;
-import io.latchkey.zab.tree.PrefixUse;
+import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,8 @@ public record MemoryRoutes(HttpLoopContext loop) {
 
     /** The number of namespaces and of znode trees that are listed, largest first. */
     private static final int LISTED_MAX = 100;
+
+    private static final int SCOPE_BYTES_MIN = 64 << 10;
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -81,16 +84,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     .put("sessionScopedBytes", tree.sessionScopedBytes())
                     .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit)))
                     .put("znodes", znodes(tree, caller))
-                    .put(
-                            "scopes",
-                            ApiJson.array(
-                                    scopes(tree, caller),
-                                    scope -> new JsonObject()
-                                            .put("path", scope.getKey())
-                                            .put("bytes", scope.getValue().bytes())
-                                            .put(
-                                                    "minHoldBytes",
-                                                    scope.getValue().tombstoneBytes())))
+                    .put("scopes", scopes(tree, caller))
                     .put("accounts", ApiJson.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
         });
     }
@@ -126,15 +120,34 @@ public record MemoryRoutes(HttpLoopContext loop) {
         return remains == 0 ? memory : memory.asDeleted(remains);
     }
 
-    /** The large scopes of locks and elections that the caller may read, largest first. */
-    static List<Map.Entry<String, PrefixUse>> scopes(DataTree tree, AuthenticatedCaller caller) {
-        return tree.largePrefixes().entrySet().stream()
-                .filter(each ->
-                        ZPath.isAtOrBelow(each.getKey(), "/locks") || ZPath.isAtOrBelow(each.getKey(), "/elections"))
-                .filter(each -> caller.canRead(each.getKey()))
-                .sorted(Comparator.comparingLong(each -> -each.getValue().bytes()))
-                .limit(LISTED_MAX)
-                .toList();
+    /** The large scopes of locks and elections that the caller may read, largest first. A root stands for the rest. */
+    private static JsonArray scopes(DataTree tree, AuthenticatedCaller caller) {
+        Map<String, Long> bytes = new HashMap<>();
+        for (String root : List.of("/locks", "/elections")) {
+            ZNode node = tree.node(root);
+            for (String name : node == null ? List.<String>of() : node.childNames()) {
+                String path = root + "/" + name;
+                long size = NamespaceMemory.bytes(tree, path);
+                bytes.merge(size >= SCOPE_BYTES_MIN ? path : root, size, Long::sum);
+            }
+        }
+        Map<String, Long> minHoldBytes = new HashMap<>();
+        for (String path : tree.tombstones()) {
+            String scope = ZPath.parent(path);
+            while (!bytes.containsKey(scope) && !scope.equals(ZPath.ROOT)) {
+                scope = ZPath.parent(scope);
+            }
+            minHoldBytes.merge(scope, NamespaceMemory.bytes(tree, path), Long::sum);
+        }
+        return ApiJson.array(
+                bytes.entrySet().stream()
+                        .filter(each -> each.getValue() >= SCOPE_BYTES_MIN && caller.canRead(each.getKey()))
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .limit(LISTED_MAX),
+                scope -> new JsonObject()
+                        .put("path", scope.getKey())
+                        .put("bytes", scope.getValue())
+                        .put("minHoldBytes", minHoldBytes.getOrDefault(scope.getKey(), 0L)));
     }
 
     /** The top-level znodes, without what is charged to namespaces. */

@@ -103,8 +103,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
         });
     }
 
-    private static ProblemException outOfMemory() {
-        return ProblemException.overloaded("the memory for sessions and locks is exhausted; see 'latchkey memory'");
+    private ProblemException outOfMemory() {
+        return ProblemException.overloaded("cannot create a lease: "
+                + loop.cluster().dataLimitAdvice(loop.view().tree()));
     }
 
     /**

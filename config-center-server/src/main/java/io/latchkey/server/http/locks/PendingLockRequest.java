@@ -259,9 +259,12 @@ public final class PendingLockRequest {
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
-            case QUOTA_EXCEEDED ->
-                ProblemException.conflict("the leader rejected the lock request: " + reason
-                        + "; release locks, or see 'latchkey memory' and 'latchkey memory clear'");
+            case QUOTA_EXCEEDED -> {
+                String quota = tree.quotaFor(newEntry.queue());
+                yield ProblemException.conflict("cannot acquire '" + wanted.name() + "': "
+                        + (quota == null ? "" : "it would exceed the ZooKeeper quota of " + quota + ", or ")
+                        + loop.cluster().dataLimitAdvice(tree));
+            }
             default -> ProblemException.conflict("the leader rejected the lock request: " + reason);
         };
     }

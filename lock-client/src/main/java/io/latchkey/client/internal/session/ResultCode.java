@@ -52,7 +52,14 @@ public enum ResultCode {
 
     /** Returns a description for error messages. */
     public String description() {
-        return "the server returned " + this + (this == NO_AUTH ? " (permission denied)" : "");
+        return "the server returned " + this
+                + switch (this) {
+                    case NO_AUTH -> " (permission denied)";
+                    case QUOTA_EXCEEDED ->
+                        " (the data limit of the cluster, a namespace limit or a ZooKeeper quota is reached;"
+                                + " release unused locks or delete data, or run 'latchkey memory' to see what to free)";
+                    default -> "";
+                };
     }
 
     /** Returns the reason that an exception reports for this code, or null if there is none. */

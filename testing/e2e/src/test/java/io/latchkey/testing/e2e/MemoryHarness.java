@@ -236,7 +236,7 @@ final class MemoryHarness implements AutoCloseable {
 
     /** After all floods are closed, every buffer that was charged must be released. */
     void assertBuffersReleased() {
-        Set<String> buffers = Set.of("requests", "http", "rendering", "responses", "sendBuffers", "clients");
+        Set<String> buffers = Set.of("requests", "http", "responses", "sendBuffers", "clients");
         List<String> charged = new ArrayList<>();
         Waiting.until("the buffers are released", () -> charged + " after " + history, () -> {
             charged.clear();

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 final class Attempt {
     /** The documented size up to which a rollback or emergency publish succeeds, less the size of one. */
-    private static final double CORRECTION_PERCENT_MAX = 107;
+    private static final double CORRECTION_PERCENT_MAX = 119;
 
     final Run run;
     final Actor actor;

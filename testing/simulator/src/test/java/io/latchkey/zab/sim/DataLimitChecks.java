@@ -6,7 +6,7 @@ import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 
-/** Checks that the leader enforces the data limit, and that sessions and locks keep working once it is reached. */
+/** Checks that the leader enforces the data limit, and that sessions keep working once it is reached. */
 final class DataLimitChecks {
     private static final String CHECKER = "DataLimit";
 
@@ -29,18 +29,9 @@ final class DataLimitChecks {
         sim.rareStates().saw(RareState.DATA_LIMIT_REACHED);
         long bytes = tree.memoryBytes();
         long limit = sim.limits().dataBytesMax();
-        boolean reserved = request instanceof Request.OpenSession
-                || request instanceof Request.Acquire
-                || request instanceof Request.TakePermits
-                || MinHold.requestedBy(request) != null;
-        // Locks lose the reserve if they have caused the shortage.
-        boolean flooded = (request instanceof Request.Acquire || request instanceof Request.TakePermits)
-                && (tree.smallPrefixes().sessionScopedBytes() > limit / 100 * 25
-                        || tree.smallPrefixes().tombstoneBytes() > limit / 100 * 2
-                        || tree.largePrefixes().values().stream()
-                                .anyMatch(use -> use.sessionScopedBytes() > limit / 100 * 8));
-        boolean justified = reserved && !flooded
-                ? bytes + LOCK_BYTES_MAX > limit / 100 * 125
+        // A session belongs to no consumer yet, so only the ceiling rejects it.
+        boolean justified = request instanceof Request.OpenSession || MinHold.requestedBy(request) != null
+                ? bytes + LOCK_BYTES_MAX > limit / 100 * 120
                 : bytes + REQUEST_BYTES_MAX > limit && !(request instanceof Request.CloseSession);
         verdict.that(
                 justified, CHECKER, () -> request + " was rejected with " + bytes + " of " + limit + " bytes used");
@@ -54,7 +45,7 @@ final class DataLimitChecks {
                 && !create.path().startsWith(SimLocker.ROOT + "/")) {
             long bytes = tree.memoryBytes() + create.data().length;
             verdict.that(
-                    bytes / 103 <= sim.limits().dataBytesMax() / 100,
+                    bytes / 110 <= sim.limits().dataBytesMax() / 100,
                     CHECKER,
                     () -> "creating " + create.path() + " exceeded the limit, with " + bytes + " bytes");
         }

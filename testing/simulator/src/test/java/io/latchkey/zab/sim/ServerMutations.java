@@ -81,12 +81,12 @@ enum ServerMutations implements SourceMutation {
             runtime("leader/TombstoneDeadlines", "hold.remainingMs(clockMs.getAsLong())", "0")),
     DATA_LIMIT_EXCEEDED(
             Runs.WITHOUT_LOCKS,
-            "ordinary data may use the reserve above the limit",
-            runtime("WritePriority", "DATA(100, 0)", "DATA(125, 0)")),
+            "ordinary data may exceed its ceiling",
+            runtime("leader/DataLimit", "after.memoryBytes() <= max ||", "after.memoryBytes() / 2 <= max ||")),
     LOCKS_WITHOUT_RESERVE(
             Runs.WITH_LOCKS,
             "sessions and locks are rejected at the data limit",
-            runtime("WritePriority", "LOCK(125, 8)", "LOCK(100, 0)")),
+            runtime("WritePriority", "LOCK(125)", "LOCK(100)")),
     NOT_RESUBMITTED(
             Runs.WITHOUT_LOCKS,
             "pending requests are not sent to the next leader",

@@ -51,7 +51,7 @@ public record EngineEnvironment(
                 PastDivergences.NONE,
                 AsyncDiskIo.NONE,
                 members -> Long.MAX_VALUE,
-                WriteClassifier.NO_RESERVE,
+                WriteClassifier.ALL_DATA,
                 members -> 0,
                 members -> false);
     }

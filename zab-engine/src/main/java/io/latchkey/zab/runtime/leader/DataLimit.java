@@ -5,20 +5,29 @@ import io.latchkey.zab.runtime.WritePriority;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
-import java.util.Arrays;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects transactions that would exceed the data limit. The leader decides, so all servers stop at the same
- * transaction. Every transaction that grows the tree is subject to the limit, unless the {@link WriteClassifier} entitles
- * it to a part of the reserve above the limit. Runs in the engine's turn.
+ * Decides which transactions may grow the tree above the data limit: those within the {@link Allowances} of their
+ * consumers and the ceiling of their {@link WritePriority}. Only the leader decides, so its counts need not be
+ * replicated. A new leader counts from zero, and the ceilings bound the sum. Not thread-safe.
  */
 public final class DataLimit {
+    /** Counting starts this far below the limit, so that a consumer that fills the cluster alone stops at the limit. */
+    private static final int ALLOWANCE_PERCENT = 2;
+
+    /** What locks, and separately cleanup, may use when a smaller heap has left the data above their ceiling. */
+    private static final int GUARANTEED_PERCENT = 5;
+
     private final LongSupplier bytesMax;
     private final WriteClassifier classifier;
 
-    /** By priority: persistent data that this leader has admitted above the ceiling and that has not been freed since. */
-    private final long[] overdraftBytes = new long[WritePriority.values().length];
+    /** Null unless the cluster is full. */
+    private @Nullable Allowances allowances;
+
+    /** What cleanup and corrections have added above their ceiling, less what has been freed since. */
+    private long overdraftBytes;
 
     /** @param bytesMax the limit for {@link DataTree#memoryBytes()} */
     public DataLimit(LongSupplier bytesMax, WriteClassifier classifier) {
@@ -27,45 +36,45 @@ public final class DataLimit {
     }
 
     void reset() {
-        Arrays.fill(overdraftBytes, 0);
+        allowances = null;
+        overdraftBytes = 0;
     }
 
-    /** Returns whether a submission with this result may be proposed. */
-    @SuppressWarnings("EnumOrdinal") // An array, because this runs for every write.
+    /** Returns whether a submission with this result may be proposed, and counts it if so. */
     public boolean admits(Submission submission, DataTree before, DataTree.Applied applied) {
         DataTree after = applied.tree();
-        long bytes = after.memoryBytes();
-        long growth = bytes - before.memoryBytes();
-        long persistentGrowth = growth - (after.sessionScopedBytes() - before.sessionScopedBytes());
-        if (growth <= 0) {
-            repay(-persistentGrowth);
-            return true;
-        }
         long max = bytesMax.getAsLong();
-        if (bytes <= max || mustSucceed(submission.request())) {
+        long percent = max / 100;
+        if (after.memoryBytes() <= max - ALLOWANCE_PERCENT * percent) {
+            reset();
+            return true;
+        } else if (allowances == null) {
+            allowances = new Allowances(before.zxid());
+        }
+        long growth = after.memoryBytes() - before.memoryBytes();
+        long persistentGrowth = growth - (after.sessionScopedBytes() - before.sessionScopedBytes());
+        if (growth <= 0 || after.memoryBytes() <= max || mustSucceed(submission.request())) {
+            overdraftBytes = Math.clamp(overdraftBytes + persistentGrowth, 0, overdraftBytes);
+            allowances.add(allowances.growthOf(before, applied, false));
             return true;
         }
-        WritePriority priority = classifier.classify(submission, before, applied, max);
-        long percent = max / 100;
-        if (bytes <= percent * priority.ceiling) {
-            return true;
-        } else if (priority.isSessionScoped()) {
-            return persistentGrowth <= 0 && after.sessionScopedBytes() <= percent * priority.guaranteed;
-        } else if (overdraftBytes[priority.ordinal()] + growth > percent * priority.guaranteed) {
+        WritePriority priority = classifier.classify(submission, before, applied);
+        boolean aboveCeiling = after.memoryBytes() > priority.ceiling * percent;
+        boolean guaranteed = switch (priority) {
+            case DATA -> false;
+            case CORRECTION, CLEANUP -> overdraftBytes + growth <= GUARANTEED_PERCENT * percent;
+            case LOCK -> persistentGrowth <= 0 && after.sessionScopedBytes() <= GUARANTEED_PERCENT * percent;
+        };
+        if (aboveCeiling && !guaranteed) {
             return false;
         }
-        overdraftBytes[priority.ordinal()] += growth;
-        return true;
-    }
-
-    /** Credits freed memory to the most important priorities first. */
-    private void repay(long freedBytes) {
-        long left = freedBytes;
-        for (int i = overdraftBytes.length - 1; i >= 0 && left > 0; i--) {
-            long repaid = Math.min(left, overdraftBytes[i]);
-            overdraftBytes[i] -= repaid;
-            left -= repaid;
+        Allowances.Growth added = allowances.growthOf(before, applied, priority == WritePriority.CORRECTION);
+        if (priority != WritePriority.CLEANUP && !allowances.covers(added, ALLOWANCE_PERCENT * percent)) {
+            return false;
         }
+        allowances.add(added);
+        overdraftBytes += aboveCeiling && priority != WritePriority.LOCK ? growth : 0;
+        return true;
     }
 
     private static boolean mustSucceed(Request request) {

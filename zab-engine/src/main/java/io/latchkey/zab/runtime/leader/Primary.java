@@ -200,14 +200,16 @@ public final class Primary {
         advanceTime();
         Reconfiguration.ReconfigurationStep step = reconfiguration.prepare(speculativeTree, zxid, submission);
         Preparer.Prepared prepared = prepare(zxid, originServer, originNumber, step.submission());
-        if (!dataLimit.admits(step.submission(), speculativeTree, prepared.applied())) {
-            prepared = prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.QUOTA_EXCEEDED));
-            logRejections();
-        }
         byte[] frame = encoder.encode(HEADER_SPACE, prepared.txn());
         if (!txnSizeLimit.admits(frame.length - HEADER_SPACE, zab.quorum())) {
             prepared = prepareOversized(zxid, originServer, originNumber, submission, frame.length - HEADER_SPACE);
             frame = encoder.encode(HEADER_SPACE, prepared.txn());
+        }
+        // The last check, because it counts what it admits.
+        if (!dataLimit.admits(step.submission(), speculativeTree, prepared.applied())) {
+            prepared = prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.QUOTA_EXCEEDED));
+            frame = encoder.encode(HEADER_SPACE, prepared.txn());
+            logRejections();
         }
         QuorumConfig config = prepared.applied().result() instanceof Result.Failed ? null : step.config();
         boolean proposed = zab.onPropose(frame, HEADER_SPACE, config);
