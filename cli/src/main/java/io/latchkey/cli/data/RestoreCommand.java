@@ -251,8 +251,7 @@ public final class RestoreCommand extends PrintingCommand {
                 throw missing(backup + " has no namespace '" + wanted.namespace() + "'", config.namespaces());
             }
             SortedMap<String, byte[]> values = new TreeMap<>();
-            List<String> keys =
-                    new KeyIndex().page(namespace, "", Integer.MAX_VALUE).keys();
+            List<String> keys = KeyIndex.all(config, wanted.namespace());
             for (String key : keys) {
                 boolean meant = folder ? key.startsWith(wanted.key()) : key.equals(wanted.key());
                 ZNode node = meant ? config.tree().node(new ConfigKey(wanted.namespace(), key).path()) : null;

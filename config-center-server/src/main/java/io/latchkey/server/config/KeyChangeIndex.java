@@ -4,23 +4,19 @@ import io.latchkey.protocol.HistoryKeyEncoder;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Indexes each namespace's keys by their last change, for clients that catch up after a disconnect. When a server
- * fails, all of its clients do this at the same time. Thread-safe.
- */
+/** Finds a namespace's latest changes, with work in proportion to their number while the releases list them. */
 public final class KeyChangeIndex {
-    private static final Comparator<LastChange> ORDER =
-            Comparator.comparingLong(LastChange::zxid).thenComparing(LastChange::history);
-
-    private final ChildrenCache<LastChange> ordered = new ChildrenCache<>(KeyChangeIndex::order);
-
-    /** The name of a key's history and the zxid of its last addition. */
-    private record LastChange(String history, long zxid) {}
+    private static final Comparator<KeyChange> ORDER = Comparator.comparingLong(
+                    (KeyChange change) -> change.revision().zxid())
+            .thenComparing(change -> change.key().key());
 
     /**
      * Returns the latest change of each key modified after a transaction, oldest first.
@@ -32,16 +28,8 @@ public final class KeyChangeIndex {
         if (zxid < prunedUpTo(config, namespace)) {
             return Optional.empty();
         }
-        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
-        if (histories == null) {
-            return Optional.of(List.of());
-        }
-        LastChange[] all = ordered.of(histories);
-        // The empty name sorts first.
-        int from = -Arrays.binarySearch(all, new LastChange("", zxid + 1), ORDER) - 1;
-        return all.length - from > max
-                ? Optional.empty()
-                : resolve(config, namespace, Arrays.asList(all).subList(from, all.length));
+        Collection<@Nullable String> keys = keysAfter(config, namespace, zxid);
+        return keys.size() > max ? Optional.empty() : resolve(config, namespace, keys.stream());
     }
 
     /**
@@ -51,48 +39,63 @@ public final class KeyChangeIndex {
      * @return empty if there are none
      */
     public List<KeyChange> changedBy(ConfigTree config, String namespace, long zxid) {
-        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
-        LastChange[] all = histories == null ? new LastChange[0] : ordered.of(histories);
-        if (all.length == 0) {
-            return List.of();
-        }
-        long wanted = zxid == 0 ? all[all.length - 1].zxid() : zxid;
-        int from = -Arrays.binarySearch(all, new LastChange("", wanted), ORDER) - 1;
-        int to = -Arrays.binarySearch(all, new LastChange("", wanted + 1), ORDER) - 1;
-        return resolve(config, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
+        long wanted = zxid == 0 ? lastZxid(config, namespace) : zxid;
+        Stream<@Nullable String> keys = keysAfter(config, namespace, wanted - 1).stream()
+                .filter(key -> key != null && lastZxid(config, new ConfigKey(namespace, key)) == wanted);
+        return resolve(config, namespace, keys).orElse(List.of());
     }
 
     /** Returns the latest change of each key that has a history, oldest first. */
     public List<KeyChange> latest(ConfigTree config, String namespace) {
-        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
-        return histories == null
-                ? List.of()
-                : resolve(config, namespace, Arrays.asList(ordered.of(histories)))
-                        .orElse(List.of());
+        return resolve(config, namespace, keysAfter(config, namespace, 0).stream())
+                .orElse(List.of());
     }
 
-    private static LastChange[] order(ZNode histories) {
-        List<LastChange> touched = new ArrayList<>(histories.childCount());
-        for (String name : histories.childNames()) {
-            ZNode history = histories.child(name);
-            if (history != null) {
-                touched.add(new LastChange(name, history.stat().mzxid()));
+    private static long lastZxid(ConfigTree config, String namespace) {
+        ZNode release = ReleasedKeys.newest(config.tree(), namespace);
+        return release != null
+                ? release.czxid()
+                : ConfigTree.children(config.tree().node(ConfigKey.historyPath(namespace)))
+                        .mapToLong(ZNode::mzxid)
+                        .max()
+                        .orElse(0);
+    }
+
+    private static long lastZxid(ConfigTree config, ConfigKey key) {
+        ZNode history = config.tree().node(key.historyPath());
+        return history == null ? 0 : history.mzxid();
+    }
+
+    /** Returns the keys modified after a transaction, with null for a name that is too long for the history. */
+    private static Collection<@Nullable String> keysAfter(ConfigTree config, String namespace, long zxid) {
+        ReleasedKeys released = ReleasedKeys.after(config.tree(), namespace, release -> release.czxid() <= zxid);
+        if (released != null) {
+            return Collections.unmodifiableSet(released.names());
+        }
+        List<@Nullable String> keys = new ArrayList<>();
+        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
+        if (histories != null) {
+            for (String name : histories.childNames()) {
+                ZNode history = histories.child(name);
+                if (history != null && history.mzxid() > zxid) {
+                    keys.add(HistoryKeyEncoder.keyOf(name));
+                }
             }
         }
-        touched.sort(ORDER);
-        return touched.toArray(LastChange[]::new);
+        return keys;
     }
 
-    private static Optional<List<KeyChange>> resolve(ConfigTree config, String namespace, List<LastChange> touched) {
-        List<KeyChange> changes = new ArrayList<>(touched.size());
-        for (LastChange one : touched) {
-            String name = HistoryKeyEncoder.keyOf(one.history());
+    private static Optional<List<KeyChange>> resolve(
+            ConfigTree config, String namespace, Stream<@Nullable String> keys) {
+        List<KeyChange> changes = new ArrayList<>();
+        for (String name : keys.toList()) {
             KeyChange change = name == null ? null : KeyChange.of(config, new ConfigKey(namespace, name));
             if (change == null) {
                 return Optional.empty();
             }
             changes.add(change);
         }
+        changes.sort(ORDER);
         return Optional.of(changes);
     }
 

@@ -1,18 +1,33 @@
 package io.latchkey.server.config;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Lists a namespace's keys in sorted pages. Sorting a large namespace is slow, so the result is cached. Thread-safe.
+ * Lists a namespace's keys in order. Sorting a large namespace is slow, so the list is cached and then updated from the
+ * releases. Thread-safe.
  */
 public final class KeyIndex {
-    private final ChildrenCache<String> sorted = new ChildrenCache<>(KeyIndex::sort);
+    /** The maximum total number of cached keys. */
+    private static final int KEYS_MAX =
+            (int) Math.min(1_000_000, MemoryBudget.ofProcess().heapBytes() / 2_048);
+
+    /** By the znode of the latest release, or of the namespace if it has none. Znodes are immutable. */
+    private final Cache<ZNode, List<String>> sorted = Caffeine.newBuilder()
+            .weakKeys()
+            .maximumWeight(KEYS_MAX)
+            .weigher((ZNode release, List<String> keys) -> keys.size() + 1)
+            .executor(Runnable::run)
+            .build();
 
     /**
      * A page of keys in lexicographic order.
@@ -29,21 +44,88 @@ public final class KeyIndex {
      * @param after a key that need not exist, or empty for the first page
      * @param limit at least 1
      */
-    public Page page(ZNode namespace, String after, int limit) {
-        String[] keys = sorted.of(namespace);
-        int at = Arrays.binarySearch(keys, after);
-        int from = at >= 0 ? at + 1 : -at - 1;
-        int to = Math.min(keys.length, from + limit);
-        return new Page(Collections.unmodifiableList(Arrays.asList(keys).subList(from, to)), to < keys.length);
+    public Page page(ConfigTree config, String namespace, String after, int limit) {
+        List<String> keys = keys(config, namespace);
+        int from = indexAfter(keys, after);
+        int to = from + Math.min(keys.size() - from, limit);
+        return new Page(keys.subList(from, to), to < keys.size());
+    }
+
+    /** Returns the keys in a folder and its subfolders, or all keys if it is empty. The folder may itself be a key. */
+    public List<String> under(ConfigTree config, String namespace, String folder) {
+        List<String> keys = keys(config, namespace);
+        if (folder.isEmpty()) {
+            return keys;
+        }
+        List<String> inside = keys.subList(indexAfter(keys, folder + "/"), indexOf(keys, folder + (char) ('/' + 1)));
+        return config.has(new ConfigKey(namespace, folder))
+                ? Stream.concat(Stream.of(folder), inside.stream()).toList()
+                : inside;
     }
 
     /** Returns all keys of a namespace, for one-time use. */
     public static List<String> all(ConfigTree config, String namespace) {
         ZNode node = config.namespaceNode(namespace);
-        return node == null ? List.of() : Arrays.asList(sort(node));
+        return node == null ? List.of() : sort(node);
     }
 
-    private static String[] sort(ZNode namespace) {
+    private static int indexAfter(List<String> keys, String key) {
+        return indexOf(keys, key + '\0');
+    }
+
+    /** Returns the position that the key has or would have. */
+    private static int indexOf(List<String> keys, String key) {
+        int at = Collections.binarySearch(keys, key);
+        return at >= 0 ? at : -at - 1;
+    }
+
+    private List<String> keys(ConfigTree config, String namespace) {
+        ZNode node = config.namespaceNode(namespace);
+        if (node == null) {
+            return List.of();
+        }
+        ZNode newest = ReleasedKeys.newest(config.tree(), namespace);
+        if (newest == null) {
+            return sorted.get(node, KeyIndex::sort);
+        }
+        ReleasedKeys released = ReleasedKeys.after(config.tree(), namespace, sorted.asMap()::containsKey);
+        // A release may omit a deleted key whose history was evicted.
+        if (released == null || config.prunedUpTo(namespace) > released.base().czxid()) {
+            return sorted.get(newest, _ -> sort(node));
+        }
+        List<String> before = sorted.getIfPresent(released.base());
+        List<String> now = sorted.get(
+                newest, _ -> before == null ? sort(node) : updated(before, released.names(), config, namespace));
+        if (!released.base().equals(newest)) {
+            sorted.invalidate(released.base());
+        }
+        return now;
+    }
+
+    /** Copies the list only if keys were added or deleted. */
+    private static List<String> updated(List<String> before, Set<String> changed, ConfigTree config, String namespace) {
+        List<String> toggled = changed.stream()
+                .filter(key -> config.has(new ConfigKey(namespace, key)) != Collections.binarySearch(before, key) >= 0)
+                .sorted()
+                .toList();
+        if (toggled.isEmpty()) {
+            return before;
+        }
+        List<String> now = new ArrayList<>(before.size() + toggled.size());
+        int from = 0;
+        for (String key : toggled) {
+            int at = indexOf(before, key);
+            now.addAll(before.subList(from, at));
+            from = indexAfter(before, key);
+            if (from == at) {
+                now.add(key);
+            }
+        }
+        now.addAll(before.subList(from, before.size()));
+        return List.copyOf(now);
+    }
+
+    private static List<String> sort(ZNode namespace) {
         List<String> keys = new ArrayList<>();
         Deque<Folder> todo = new ArrayDeque<>();
         todo.add(new Folder("", namespace));
@@ -62,8 +144,7 @@ public final class KeyIndex {
                 }
             }
         }
-        String[] order = keys.toArray(String[]::new);
-        Arrays.sort(order);
-        return order;
+        Collections.sort(keys);
+        return List.copyOf(keys);
     }
 }

@@ -4,6 +4,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -40,7 +41,7 @@ final class ChangeLog {
     private static final int LONG_ONE_IN = 60;
     private static final long RESTORE_MS = 10_000;
 
-    private final Preparer preparer = new Preparer(List.of(new RevisionRule(LIMITS)));
+    private final Preparer preparer = new Preparer(List.of(new RevisionRule(LIMITS), new ReleaseRule(5)));
     private final List<Committed> committed = new ArrayList<>();
     private int published;
     private int restores;

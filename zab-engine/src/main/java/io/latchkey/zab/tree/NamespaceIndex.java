@@ -3,6 +3,7 @@ package io.latchkey.zab.tree;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
@@ -61,6 +62,7 @@ final class NamespaceIndex {
         }
         int before = was == null ? 0 : was.dataLength();
         int after = now == null ? 0 : now.dataLength();
+        LongSupplier pathHash = () -> TreeDigest.path(path);
         int nodes = (now == null ? 0 : 1) - (was == null ? 0 : 1);
         return plus(
                 path,
@@ -69,7 +71,8 @@ final class NamespaceIndex {
                         after - before,
                         memoryBytes,
                         NamespaceUse.retained(after) - NamespaceUse.retained(before),
-                        NamespaceUse.restricted(now) - NamespaceUse.restricted(was)));
+                        NamespaceUse.restricted(now) - NamespaceUse.restricted(was),
+                        NamespaceUse.hidden(now, pathHash) - NamespaceUse.hidden(was, pathHash)));
     }
 
     /** Adds the usage of znodes at or under {@code path}. */
@@ -82,8 +85,13 @@ final class NamespaceIndex {
                 .plus(
                         path.startsWith(VALUES)
                                 ? new NamespaceUse(
-                                        more.nodes(), more.bytes(), more.memoryBytes(), 0, more.restrictedNodes())
-                                : new NamespaceUse(0, 0, more.memoryBytes(), more.retainedBytes(), 0));
+                                        more.nodes(),
+                                        more.bytes(),
+                                        more.memoryBytes(),
+                                        0,
+                                        more.restrictedNodes(),
+                                        more.hiddenDigest())
+                                : new NamespaceUse(0, 0, more.memoryBytes(), more.retainedBytes(), 0, 0));
         return new NamespaceIndex(now.equals(NamespaceUse.NONE) ? byName.removing(name) : byName.putting(name, now));
     }
 

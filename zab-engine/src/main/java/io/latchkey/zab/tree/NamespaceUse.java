@@ -1,5 +1,6 @@
 package io.latchkey.zab.tree;
 
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +12,31 @@ import org.jspecify.annotations.Nullable;
  * @param retainedBytes the total length of the versions (including the current ones), drafts, gray releases and
  *     schemas, without their metadata
  * @param restrictedNodes the number of {@code nodes} whose ACL is not {@link Acl#OPEN}
+ * @param hiddenDigest changes when one of the {@code nodes} that are not world-readable is created or deleted, or gets
+ *     another ACL; 0 if there are none
  */
-public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retainedBytes, long restrictedNodes) {
-    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0, 0, 0);
+public record NamespaceUse(
+        long nodes, long bytes, long memoryBytes, long retainedBytes, long restrictedNodes, long hiddenDigest) {
+    static final NamespaceUse NONE = new NamespaceUse(0, 0, 0, 0, 0, 0);
 
     /** The tree does not parse stored records, so it assumes that this many bytes of each are metadata. */
     private static final int METADATA_BYTES = 256;
 
     /** The usage of one znode. */
-    static NamespaceUse of(NodeView node, long memoryBytes) {
-        return new NamespaceUse(1, node.dataLength(), memoryBytes, retained(node.dataLength()), restricted(node));
+    static NamespaceUse of(NodeView node, long pathHash, long memoryBytes) {
+        return new NamespaceUse(
+                1,
+                node.dataLength(),
+                memoryBytes,
+                retained(node.dataLength()),
+                restricted(node),
+                hidden(node, () -> pathHash));
+    }
+
+    static long hidden(@Nullable NodeView node, LongSupplier pathHash) {
+        return node == null || restricted(node) == 0 || AccessRules.isWorldReadable(node.acl())
+                ? 0
+                : TreeDigest.mix(TreeDigest.mix(pathHash.getAsLong(), node.czxid()), node.aversion());
     }
 
     static int restricted(@Nullable NodeView node) {
@@ -37,6 +53,7 @@ public record NamespaceUse(long nodes, long bytes, long memoryBytes, long retain
                 bytes + more.bytes,
                 memoryBytes + more.memoryBytes,
                 retainedBytes + more.retainedBytes,
-                restrictedNodes + more.restrictedNodes);
+                restrictedNodes + more.restrictedNodes,
+                hiddenDigest + more.hiddenDigest);
     }
 }

@@ -107,11 +107,12 @@ public final class TreeLoader {
 
     private void count(OpenNode above, String name, NodeView node, NamespaceUse below) {
         int pathLength = above.pathLength + 1 + name.length();
-        long memory = count(TreeDigest.path(above.pathHash, name), pathLength, name, node);
+        long pathHash = TreeDigest.path(above.pathHash, name);
+        long memory = count(pathHash, pathLength, name, node);
         if (above.isInNamespace) {
-            above.below = above.below.plus(below).plus(NamespaceUse.of(node, memory));
+            above.below = above.below.plus(below).plus(NamespaceUse.of(node, pathHash, memory));
         } else if (above.isAboveNamespaces) {
-            NamespaceUse all = below.plus(NamespaceUse.of(node, memory));
+            NamespaceUse all = below.plus(NamespaceUse.of(node, pathHash, memory));
             namespaces = namespaces.plus(above.pathOf(name), all);
         }
         above.enter(name, node);

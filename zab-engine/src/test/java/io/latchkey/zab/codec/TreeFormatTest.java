@@ -108,12 +108,14 @@ class TreeFormatTest {
         leader.setData("/config/app/b", "12345");
         leader.setData("/latchkey/history/app/b", "1234");
         leader.create("/config/other");
+        leader.create("/config/other/secret");
+        leader.submit(new Request.SetAcl("/config/other/secret", List.of(new Acl(Acl.WRITE, Id.ANYONE)), -1));
         leader.delete("/config/x/b");
         leader.delete("/config/x");
         DataTree tree = leader.tree();
         assertThat(tree.namespaceUses()).containsOnlyKeys("app", "gone", "other");
         assertThat(tree.namespaceUse("app"))
-                .isEqualTo(new NamespaceUse(3, 7, empty + 4 + 3 + 256 + "/config/app/b/c".length() + 1, 0, 0));
+                .isEqualTo(new NamespaceUse(3, 7, empty + 4 + 3 + 256 + "/config/app/b/c".length() + 1, 0, 0, 0));
         assertThat(tree.namespaceUse("gone").nodes()).as("remaining keys").isZero();
         assertThat(read(write(tree)).namespaceUses()).isEqualTo(tree.namespaceUses());
         assertThat(read(write(tree)).memoryBytes()).isEqualTo(tree.memoryBytes());

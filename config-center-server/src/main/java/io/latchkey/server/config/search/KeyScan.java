@@ -6,7 +6,6 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.server.config.validation.FormatSettings;
-import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -34,12 +33,11 @@ public record KeyScan(ConfigTree config, KeyIndex keys, Predicate<ConfigKey> all
         boolean begun = false;
         for (String namespace : config.namespaces()) {
             int order = namespace.compareTo(first);
-            ZNode node = order < 0 ? null : config.namespaceNode(namespace);
             String last = order == 0 && slash >= 0 ? after.substring(slash + 1) : "";
             DescriptionStore descriptions = new DescriptionStore(config.tree(), namespace);
-            boolean more = true;
-            while (more && node != null) {
-                KeyIndex.Page page = keys.page(node, last, PAGE_KEYS);
+            boolean more = order >= 0;
+            while (more) {
+                KeyIndex.Page page = keys.page(config, namespace, last, PAGE_KEYS);
                 for (String name : page.keys()) {
                     // Examine at least one key, so that paging always makes progress.
                     if (found.size() == limit || (begun && deadlineReached.getAsBoolean())) {

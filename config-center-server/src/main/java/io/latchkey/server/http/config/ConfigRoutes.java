@@ -221,11 +221,10 @@ public record ConfigRoutes(HttpLoopContext loop) {
         String after = Objects.requireNonNullElse(request.query("after"), "");
         loop.readInBackground(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
-            ZNode node = config.namespaceNode(namespace);
-            if (node == null) {
+            if (!config.hasNamespace(namespace)) {
                 throw namespaceNotFound(namespace);
             }
-            KeyIndex.Page page = page(request.caller(), namespace, node, after, limit);
+            KeyIndex.Page page = page(request.caller(), config, namespace, after, limit);
             JsonPage keys = new JsonPage();
             int listed = 0;
             while (listed < page.keys().size()
@@ -265,15 +264,16 @@ public record ConfigRoutes(HttpLoopContext loop) {
     }
 
     /** Returns one page of the keys that the caller may read. */
-    private KeyIndex.Page page(AuthenticatedCaller caller, String namespace, ZNode node, String after, int limit) {
+    private KeyIndex.Page page(
+            AuthenticatedCaller caller, ConfigTree config, String namespace, String after, int limit) {
         if (caller.canReadAllKeys(namespace)) {
-            return loop.keys().page(node, after, limit);
+            return loop.keys().page(config, namespace, after, limit);
         }
         List<String> keys = new ArrayList<>();
         KeyIndex.Page page;
         String last = after;
         do {
-            page = loop.keys().page(node, last, PAGE_KEYS_MAX);
+            page = loop.keys().page(config, namespace, last, PAGE_KEYS_MAX);
             for (String key : page.keys()) {
                 last = key;
                 if (caller.canReadKey(namespace, key)) {

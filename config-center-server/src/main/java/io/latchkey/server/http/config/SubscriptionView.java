@@ -19,15 +19,13 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the values that one HTTP subscriber receives: readable keys under its prefix, with its gray values. */
@@ -70,10 +68,7 @@ final class SubscriptionView {
 
     /** Returns what a subscriber holds that is current up to the zxid. Must not run on an event loop. */
     SubscriptionCursor.Held heldAt(DataTree tree, long zxid, KeyIndex index) {
-        ZNode namespace = new ConfigTree(tree).namespaceNode(subscriber.namespace());
-        List<String> keys = namespace == null
-                ? List.of()
-                : index.page(namespace, "", Integer.MAX_VALUE).keys();
+        List<String> keys = index.under(new ConfigTree(tree), subscriber.namespace(), subscriber.prefix());
         return SubscriptionCursor.Held.at(
                 tree,
                 subscriber.namespace(),
@@ -136,18 +131,17 @@ final class SubscriptionView {
         boolean first = from.afterKey().isEmpty() || !from.canResume(tree, subscriber.namespace(), scope);
         String after = first ? "" : from.afterKey();
         ConfigTree config = new ConfigTree(tree);
-        ZNode namespace = config.namespaceNode(subscriber.namespace());
         Map<String, KeyChange> gray = overlay.values(tree);
-        NavigableSet<String> keys = new TreeSet<>(gray.keySet());
-        if (namespace != null) {
-            index.page(namespace, "", Integer.MAX_VALUE).keys().stream()
-                    .filter(key -> key.compareTo(after) > 0 && subscriber.subscribesTo(key))
-                    .forEach(keys::add);
-        }
+        List<String> keys = Stream.concat(
+                        index.under(config, subscriber.namespace(), subscriber.prefix()).stream(),
+                        gray.keySet().stream().filter(key -> !config.has(new ConfigKey(subscriber.namespace(), key))))
+                .filter(key -> key.compareTo(after) > 0)
+                .sorted()
+                .toList();
         List<KeyChange> page = new ArrayList<>();
         long bytes = 0;
         String last = "";
-        for (String key : keys.tailSet(after, false)) {
+        for (String key : keys) {
             if (bytes >= PAGE_BYTES) {
                 last = page.get(page.size() - 1).key().key();
                 break;
@@ -164,6 +158,6 @@ final class SubscriptionView {
                 new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last, null);
         JsonObject response =
                 response(reader, next.complete() ? next.with(heldAt(tree, tree.zxid(), index)) : next, first, page);
-        return first ? response.put("namespaceExists", namespace != null) : response;
+        return first ? response.put("namespaceExists", config.hasNamespace(subscriber.namespace())) : response;
     }
 }

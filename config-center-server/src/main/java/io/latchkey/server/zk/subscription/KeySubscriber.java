@@ -385,7 +385,7 @@ final class KeySubscriber implements ChangeSubscriber {
         SnapshotTransfer begun =
                 new SnapshotTransfer(tree, subscriber, leading, key -> receivesPublished(key, gray, tree), after);
         restart = begun;
-        Future<List<String>> keys = loop.keysUnder(tree.node(subscribedPath));
+        Future<List<String>> keys = loop.keysOf(subscriber, tree);
         boolean deferred = !keys.isComplete();
         keys.onSuccess(sorted -> {
                     begun.start(sorted);

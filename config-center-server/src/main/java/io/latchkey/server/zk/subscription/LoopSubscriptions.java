@@ -3,26 +3,25 @@ package io.latchkey.server.zk.subscription;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.zk.authz.ReadAuditCache;
-import io.latchkey.zab.tree.ZNode;
+import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The state that the subscriptions of one event loop share. Confined to the event loop. */
 public final class LoopSubscriptions {
     private static final int DEPARTURES_PER_TIDY = 2_000;
 
-    /** Larger subtrees are sorted on a worker thread. */
+    /** Larger namespaces are sorted on a worker thread. */
     private static final int INLINE_NODES_MAX = 2_000;
 
     private final Vertx vertx;
@@ -58,25 +57,13 @@ public final class LoopSubscriptions {
         return vertx.executeBlocking(work, false);
     }
 
-    /** Lists the keys under a znode, sorted and relative to it. */
-    Future<List<String>> keysUnder(@Nullable ZNode root) {
-        if (root == null) {
-            return Future.succeededFuture(List.of());
-        }
+    /** Lists a subscriber's published keys in order. */
+    Future<List<String>> keysOf(ConfigSubscriber subscriber, DataTree tree) {
         Supplier<List<String>> sorted =
-                () -> keys.page(root, "", Integer.MAX_VALUE).keys();
-        return isSmall(root) ? Future.succeededFuture(sorted.get()) : inBackground(sorted::get);
-    }
-
-    private static boolean isSmall(ZNode root) {
-        List<ZNode> found = new ArrayList<>(List.of(root));
-        for (int i = 0; i < found.size(); i++) {
-            if (found.size() + found.get(i).childCount() > INLINE_NODES_MAX) {
-                return false;
-            }
-            ConfigTree.children(found.get(i)).forEach(found::add);
-        }
-        return true;
+                () -> keys.under(new ConfigTree(tree), subscriber.namespace(), subscriber.prefix());
+        return tree.namespaceUse(subscriber.namespace()).nodes() <= INLINE_NODES_MAX
+                ? Future.succeededFuture(sorted.get())
+                : inBackground(sorted::get);
     }
 
     /** Bounds the delivery table's records of departed subscribers when clients subscribe and leave rapidly. */

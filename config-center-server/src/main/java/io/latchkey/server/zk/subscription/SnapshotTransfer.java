@@ -12,8 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,15 +46,10 @@ final class SnapshotTransfer {
         this.lastKey = afterKey;
     }
 
-    /** @param sorted the keys under the subscribed path, relative to it */
+    /** @param sorted the subscribed keys */
     void start(List<String> sorted) {
-        String prefix = subscriber.prefix();
         String after = lastKey;
-        // The subscribed path can itself be a key.
-        Stream<String> all = prefix.isEmpty()
-                ? sorted.stream()
-                : IntStream.range(-1, sorted.size()).mapToObj(i -> i < 0 ? prefix : prefix + "/" + sorted.get(i));
-        keys = all.filter(key -> key.compareTo(after) > 0).iterator();
+        keys = sorted.stream().filter(key -> key.compareTo(after) > 0).iterator();
     }
 
     boolean isStarted() {
