@@ -12,11 +12,18 @@ import java.util.function.Function;
  * subscribers. Confined to one event loop.
  */
 public final class ChangeSet {
+    private static final int CHANGE_BYTES = 200;
+
+    /** Subscribers differ in few ways: by prefix, role and gray release. */
+    private static final int VARIANTS_MAX = 16;
+
     private final List<KeyChange> changes;
     private final DataTree tree;
     private final long zxid;
     private final boolean complete;
     private final Map<Object, Object> encodings = new HashMap<>(2);
+    private final Map<List<KeyChange>, ChangeSet> variants = new HashMap<>();
+    private final long bytes;
 
     /**
      * @param tree a tree that contains the changes
@@ -29,6 +36,10 @@ public final class ChangeSet {
         this.tree = tree;
         this.zxid = zxid;
         this.complete = complete;
+        this.bytes = CHANGE_BYTES
+                + changes.stream()
+                        .mapToLong(change -> CHANGE_BYTES + change.valueBytes())
+                        .sum();
     }
 
     public List<KeyChange> changes() {
@@ -47,14 +58,24 @@ public final class ChangeSet {
         return complete;
     }
 
+    /** Estimates the memory that the set retains. */
+    long bytes() {
+        return bytes;
+    }
+
     /**
-     * Returns this set for a subscriber that sees different changes.
+     * Returns this set for a subscriber that sees different changes. Subscribers that see the same ones share it.
      *
      * @param seen this set's own list if the subscriber sees exactly those changes
      */
-    @SuppressWarnings("ReferenceEquality") // Comparing the values would be slower than encoding them again.
-    ChangeSet filteredTo(List<KeyChange> seen) {
-        return seen == changes ? this : new ChangeSet(seen, tree, zxid, complete);
+    @SuppressWarnings("ReferenceEquality") // Avoids comparing the changes.
+    public ChangeSet with(List<KeyChange> seen) {
+        if (seen == changes) {
+            return this;
+        } else if (variants.size() > VARIANTS_MAX) {
+            variants.clear();
+        }
+        return variants.computeIfAbsent(seen, _ -> new ChangeSet(seen, tree, zxid, complete));
     }
 
     /** @param encoding the cache key, which must be the same object on each call */

@@ -73,6 +73,6 @@ public interface ChangeSubscriber {
         // Most readers write immediately.
     }
 
-    /** Called when the server stops. */
+    /** Called when the server stops, or fails to deliver a change. */
     void end();
 }

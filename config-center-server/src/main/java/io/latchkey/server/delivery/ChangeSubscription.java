@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.zab.tree.DataTree;
@@ -9,25 +10,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Delivers the changes of one namespace to one subscriber. A client that keeps up receives each change as it is
  * committed. A slow or reconnecting client catches up from the tree and receives only the latest change of each key it
  * missed. Buffering is therefore limited to the connection's write queue, plus a bounded amount while the missed
- * changes are computed. Confined to the event loop.
+ * changes are computed or other subscribers have their turns. Confined to the event loop.
  */
 public final class ChangeSubscription {
     /** A client that has missed more changes needs a full snapshot. */
     private static final int REPLAY_MAX = 10_000;
 
-    /** The maximum size of the values buffered during a catch-up. */
+    private static final Logger log = LoggerFactory.getLogger(ChangeSubscription.class);
+
+    /** The maximum size of the changes buffered during a catch-up. */
     private static final int HELD_BYTES_MAX = 1 << 20;
 
-    private static final int CHANGE_BYTES = 200;
+    /** The same for changes that wait for their turn. All subscribers of a namespace share them. */
+    private static final int QUEUED_BYTES_MAX = 4 << 20;
 
     private final SubscriptionDispatcher hub;
     final String namespace;
     final ChangeSubscriber reader;
+    private final FanOutScheduler.Lane lane;
+    private long queuedBytes;
+    private boolean removed;
     /** The zxid up to which all changes have been sent, or negative if the client has nothing yet. */
     private long sentZxid;
 
@@ -45,14 +54,37 @@ public final class ChangeSubscription {
 
     /** @param sentZxid the zxid after which the client resumes, or -1 */
     public ChangeSubscription(SubscriptionDispatcher hub, String namespace, ChangeSubscriber reader, long sentZxid) {
+        this(hub, namespace, reader, sentZxid, hub.source.fanOut().lane(reader::flush, failure -> {
+            log.error("cannot deliver a change of {}; the client must reconnect", namespace, failure);
+            reader.end();
+        }));
+    }
+
+    /** @param lane the queue that the subscriptions of a connection share */
+    public ChangeSubscription(
+            SubscriptionDispatcher hub,
+            String namespace,
+            ChangeSubscriber reader,
+            long sentZxid,
+            FanOutScheduler.Lane lane) {
         this.hub = hub;
         this.namespace = namespace;
         this.reader = reader;
         this.sentZxid = sentZxid;
+        this.lane = lane;
     }
 
     private void sentZxid(long zxid) {
         sentZxid = zxid;
+    }
+
+    /** Runs work that every subscriber may need at once, in order with the changes, unless the subscription ends first. */
+    public void inTurn(Runnable task) {
+        lane.run(() -> {
+            if (!removed) {
+                task.run();
+            }
+        });
     }
 
     /** Handles a transaction that changed the namespace. */
@@ -60,15 +92,26 @@ public final class ChangeSubscription {
         if (withheld) {
             resyncLater();
         }
-        if (!live && replay == null) {
-            return;
+        if (replay != null) {
+            replay.hold(changes);
+        } else if (live
+                && (queuedBytes > QUEUED_BYTES_MAX || hub.source.fanOut().isFull())) {
+            fallBehind();
+            hub.catchUpLater(this);
+        } else if (live) {
+            queuedBytes += changes.bytes();
+            inTurn(() -> {
+                queuedBytes -= changes.bytes();
+                // A catch-up may have overtaken the change.
+                if (live && changes.zxid() > sentZxid && !tryDeliver(changes)) {
+                    live = false;
+                }
+            });
         }
-        List<KeyChange> seen = reader.filterVisible(changes.changes(), changes.tree());
-        if (live) {
-            live = tryDeliver(changes, seen);
-        } else if (replay != null) {
-            replay.hold(changes, seen);
-        }
+    }
+
+    private boolean tryDeliver(ChangeSet changes) {
+        return tryDeliver(changes, reader.filterVisible(changes.changes(), changes.tree()));
     }
 
     /** Like {@link #trySend}, but skips a transaction that does not affect the client. */
@@ -77,7 +120,7 @@ public final class ChangeSubscription {
             reader.skip(changes); // The next heartbeat advances the zxid.
             return true;
         }
-        return trySend(changes.filteredTo(seen));
+        return trySend(changes.with(seen));
     }
 
     /** Sends the changes, or returns false if the client's buffer is full. {@link #onDrain} resumes later. */
@@ -98,6 +141,12 @@ public final class ChangeSubscription {
         replay = null;
     }
 
+    /** Cancels any catch-up in progress, and everything that waits for its turn. */
+    void onRemoved() {
+        removed = true;
+        fallBehind();
+    }
+
     /** Called when the client's buffer has drained. */
     public void onDrain() {
         if (!live && !sendingSnapshot && hub.source.isServing()) {
@@ -110,14 +159,23 @@ public final class ChangeSubscription {
         fallBehind();
         sendingSnapshot = false; // The new snapshot replaces one in progress.
         snapshotDue = true;
-        catchUp();
+        catchUpInTurn();
     }
 
     /** Like {@link #resync}, but waits until the transaction that is being dispatched is visible. */
     void resyncLater() {
         fallBehind();
+        sendingSnapshot = false;
         snapshotDue = true;
-        hub.resyncLater(this);
+        hub.catchUpLater(this);
+    }
+
+    void catchUpInTurn() {
+        inTurn(() -> {
+            if (!live) {
+                catchUp();
+            }
+        });
     }
 
     /** Declines to send the requested snapshot. It is requested again when the namespace changes. */
@@ -166,11 +224,13 @@ public final class ChangeSubscription {
             hub.source
                     .missedChanges(begun.tree, namespace, sentZxid, REPLAY_MAX)
                     .onComplete(missed -> {
-                        if (replay == begun) {
-                            replay = null;
-                            begun.end(missed);
-                            reader.flush();
-                        }
+                        inTurn(() -> {
+                            if (replay == begun) {
+                                replay = null;
+                                begun.end(missed);
+                            }
+                        });
+                        reader.flush();
                     });
         }
     }
@@ -221,7 +281,7 @@ public final class ChangeSubscription {
 
     /** @param serving whether the server is serving and the view has missed nothing */
     void heartbeat(boolean serving) {
-        if (sendingSnapshot || reader.isFull()) {
+        if (sendingSnapshot || !lane.isEmpty() || reader.isFull()) {
             return;
         }
         if (!serving || withheld) {
@@ -232,27 +292,24 @@ public final class ChangeSubscription {
             reader.heartbeat(now);
             sentZxid(now);
         } else {
-            catchUp();
+            catchUpInTurn();
         }
     }
-
-    private record Deferred(ChangeSet changes, List<KeyChange> seen) {}
 
     /** One catch-up from a tree, with the changes committed while it runs. */
     private final class Replay {
         private final DataTree tree;
-        private final List<Deferred> since = new ArrayList<>();
+        private final List<ChangeSet> since = new ArrayList<>();
         private long sinceBytes;
 
         Replay(DataTree tree) {
             this.tree = tree;
         }
 
-        void hold(ChangeSet changes, List<KeyChange> seen) {
-            sinceBytes += (long) CHANGE_BYTES * Math.max(1, changes.changes().size())
-                    + seen.stream().mapToLong(KeyChange::valueBytes).sum();
+        void hold(ChangeSet changes) {
+            sinceBytes += changes.bytes();
             if (!exceedsBufferLimit()) {
-                since.add(new Deferred(changes, seen));
+                since.add(changes);
             }
         }
 
@@ -271,7 +328,7 @@ public final class ChangeSubscription {
                 if (exceedsBufferLimit()) {
                     replay();
                 } else {
-                    live = since.stream().allMatch(each -> tryDeliver(each.changes(), each.seen()));
+                    live = since.stream().allMatch(ChangeSubscription.this::tryDeliver);
                     if (live) {
                         reader.caughtUp(sentZxid);
                     }

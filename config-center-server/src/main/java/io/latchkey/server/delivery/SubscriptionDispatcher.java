@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -43,7 +44,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
     private AccessPolicy policy = AccessPolicy.OPEN;
 
     private final Map<String, Set<ChangeSubscription>> feeds = new HashMap<>();
-    private final Set<ChangeSubscription> awaitingResync = new LinkedHashSet<>();
+    private final Set<ChangeSubscription> awaitingCatchUp = new LinkedHashSet<>();
     /** Set if the server stopped serving or transactions were missed, so that feeds must catch up from the tree. */
     private boolean needsCatchUp;
 
@@ -91,8 +92,8 @@ public final class SubscriptionDispatcher implements LoopObserver {
         if (ofNamespace.isEmpty()) {
             feeds.remove(feed.namespace);
         }
-        awaitingResync.remove(feed);
-        feed.fallBehind(); // Cancel any catch-up in progress.
+        awaitingCatchUp.remove(feed);
+        feed.onRemoved();
         host.release();
     }
 
@@ -123,8 +124,9 @@ public final class SubscriptionDispatcher implements LoopObserver {
                 .onFailure(failure -> feed.fallBehind());
     }
 
-    void resyncLater(ChangeSubscription feed) {
-        awaitingResync.add(feed);
+    /** Waits until the transaction that is being dispatched is visible. */
+    void catchUpLater(ChangeSubscription feed) {
+        awaitingCatchUp.add(feed);
     }
 
     private void dispatchAclChanges(Committed committed) {
@@ -188,14 +190,15 @@ public final class SubscriptionDispatcher implements LoopObserver {
     @Override
     public void onCaughtUp(ServerState state) {
         checkAllPermissions();
-        while (!awaitingResync.isEmpty()) {
-            ChangeSubscription feed = awaitingResync.iterator().next();
-            awaitingResync.remove(feed);
-            feed.resync();
+        while (!awaitingCatchUp.isEmpty()) {
+            ChangeSubscription feed = awaitingCatchUp.iterator().next();
+            awaitingCatchUp.remove(feed);
+            feed.catchUpInTurn();
         }
         if (needsCatchUp && state.serving()) {
             needsCatchUp = false;
-            all().forEach(ChangeSubscription::catchUp);
+            all().forEach(ChangeSubscription::fallBehind); // A snapshot may have completed during the outage.
+            all().forEach(ChangeSubscription::catchUpInTurn);
         }
     }
 
@@ -212,6 +215,11 @@ public final class SubscriptionDispatcher implements LoopObserver {
         @Override
         public DataTree tree() {
             return view.tree();
+        }
+
+        @Override
+        public FanOutScheduler fanOut() {
+            return view.fanOut();
         }
 
         @Override
@@ -243,6 +251,8 @@ public final class SubscriptionDispatcher implements LoopObserver {
     /** The source of a feed: one event loop's view of the tree, and its change history. Confined to the event loop. */
     interface FeedSource {
         DataTree tree();
+
+        FanOutScheduler fanOut();
 
         boolean isServing();
 

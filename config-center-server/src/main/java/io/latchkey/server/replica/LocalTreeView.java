@@ -1,6 +1,7 @@
 package io.latchkey.server.replica;
 
 import io.latchkey.server.common.EventLoopTurnRunner;
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
@@ -39,9 +40,9 @@ import org.slf4j.LoggerFactory;
  * One event loop's view of the committed tree. The event loop is serial, so readers need no lock, and the view changes
  * only between their tasks or when they call {@link #catchUp}.
  *
- * <p>Transactions are applied in zxid order. For each, the observers first write their watch events, then {@link #tree}
- * exposes it, and then its submitter receives the response. No response or read on this event loop therefore exposes a
- * change before its event has been written.
+ * <p>Transactions are applied in zxid order. For each, the observers first queue their watch events, then {@link #tree}
+ * exposes it, and then its submitter receives the response. A connection sends its queued events before any response, so
+ * none exposes a change before its event.
  *
  * <p>All methods except those of {@link Subscriber} must be called on the event loop.
  */
@@ -63,6 +64,7 @@ public final class LocalTreeView implements Subscriber {
     private final Context loop;
     private final ZabServer engine;
     private final int waitingMax;
+    private final FanOutScheduler fanOut;
 
     /** The batches queued from the engine, at most {@code waitingMax} transactions. */
     private final Queue<Batch> waiting = new ConcurrentLinkedQueue<>();
@@ -99,6 +101,7 @@ public final class LocalTreeView implements Subscriber {
         this.loop = loop;
         this.engine = engine;
         this.waitingMax = waitingMax;
+        this.fanOut = FanOutScheduler.on(loop);
     }
 
     /**
@@ -127,6 +130,11 @@ public final class LocalTreeView implements Subscriber {
 
     public Vertx vertx() {
         return loop.owner();
+    }
+
+    /** Returns the scheduler through which observers notify this event loop's clients. */
+    public FanOutScheduler fanOut() {
+        return fanOut;
     }
 
     /** Returns the tree that this event loop's clients may currently see. */

@@ -100,11 +100,12 @@ final class ReplyStream {
 
     /** Sends a response with this zxid in its header. */
     void respond(long zxid, Frame frame) {
-        event(zxid, 0, null, frame);
+        respond(zxid, null, frame);
     }
 
     /** Sends a response that contains a value. */
     void respond(long zxid, byte @Nullable [] payload, Frame frame) {
+        connection.processor.sendQueuedChanges();
         event(zxid, 0, payload, frame);
     }
 

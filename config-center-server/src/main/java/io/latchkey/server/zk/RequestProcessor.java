@@ -5,6 +5,7 @@ import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.Xid;
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
@@ -26,6 +27,7 @@ import io.latchkey.server.zk.lock.LockEntry;
 import io.latchkey.server.zk.stats.ConnectionStats;
 import io.latchkey.server.zk.subscription.SubscribingConnection;
 import io.latchkey.server.zk.watch.EventType;
+import io.latchkey.server.zk.watch.WatchEvent;
 import io.latchkey.server.zk.watch.WatchingConnection;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.AccessRules;
@@ -37,6 +39,7 @@ import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +77,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private boolean exiting;
     /** Null until the first paced push. */
     private @Nullable PushStream pushes;
+
+    // Null until they are needed, because most connections only hold locks.
+    private FanOutScheduler.@Nullable Lane eventLane;
+    private FanOutScheduler.@Nullable Lane pushLane;
 
     RequestProcessor(
             ZkConnection connection,
@@ -319,6 +326,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     void respond(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
         Result result = committed.result();
         auditIfDenied(request, result);
+        sendQueuedChanges();
         if (pushes != null) {
             pushes.beforeResponse(committed.zxid());
         }
@@ -373,7 +381,19 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     @Override
-    public void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
+    public void onEvents(long zxid, Supplier<List<WatchEvent>> events) {
+        eventLane = eventLane == null ? newLane() : eventLane;
+        eventLane.run(() -> {
+            for (WatchEvent event : events.get()) {
+                if (canSeeEvent(event.type(), event.changedPath())) {
+                    sendEvent(event.type(), event.path(), zxid, event.acl());
+                }
+            }
+        });
+    }
+
+    /** @param acl see {@link WatchEvent#acl} */
+    void sendEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
         boolean allowed = acl == null || AccessRules.allows(acl, Acl.READ, caller());
         if (allowed && mayNotify()) {
             replies.event(zxid, EVENT_BYTES + path.length(), out -> out.event(zxid, type, path));
@@ -382,7 +402,32 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     }
 
     @Override
+    public FanOutScheduler.Lane pushLane() {
+        pushLane = pushLane == null ? newLane() : pushLane;
+        return pushLane;
+    }
+
+    private FanOutScheduler.Lane newLane() {
+        return loop.view().fanOut().lane(this::flush, this::fail);
+    }
+
+    /** Sends the events and pushes that wait for their turn, so that the next frame does not expose their changes first. */
+    void sendQueuedChanges() {
+        sendQueuedEvents();
+        if (pushLane != null) {
+            pushLane.runQueued();
+        }
+    }
+
+    private void sendQueuedEvents() {
+        if (eventLane != null) {
+            eventLane.runQueued();
+        }
+    }
+
+    @Override
     public void onEntry(LockEntry entry, long zxid) {
+        sendQueuedChanges();
         if (mayNotify()) {
             replies.event(zxid, EVENT_BYTES + entry.path().length(), out -> out.entry(zxid, entry));
             loop.scheduleTurnEnd(connection);
@@ -418,6 +463,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public void push(int id, int flags, long zxid, List<byte[]> segments, String cursor) {
+        sendQueuedEvents(); // After a reconnect, the client expects no events up to the last zxid that it has seen.
         pushed = true;
         if (pushes == null) {
             pushes = new PushStream(replies, loop.memory, new PushWindow(connection::nanos, timeoutMs));
@@ -453,7 +499,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public void flush() {
-        connection.endTurn();
+        if (connection.isOpen()) {
+            connection.endTurn();
+        }
     }
 
     @Override

@@ -146,7 +146,7 @@ final class WatchRequestHandler {
 
     private void fireMissed(@Nullable ZNode node, String path, EventType type) {
         EventType happened = node == null ? EventType.DELETED : type;
-        processor.onEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
+        processor.sendEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
     }
 
     private void answer(int xid, ErrorCode err) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyChangeIndex;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A server that has applied a prefix of the log, and the event loop of its subscribers. The schedule drives each step.
@@ -28,6 +30,11 @@ final class SimulatedServer {
     private final SubscriptionDispatcher hub = new SubscriptionDispatcher(source, new NoHost());
     private final List<Runnable> workerTasks = new ArrayList<>();
     private final List<Sync> syncs = new ArrayList<>();
+    /** Two tasks fill a turn, so the schedule also decides when subscribers are served. */
+    private final FanOutScheduler fanOut =
+            new FanOutScheduler(() -> this.nanos += TimeUnit.MILLISECONDS.toNanos(3), workerTasks::add);
+
+    private long nanos;
     private int position;
     private boolean serving = true;
 
@@ -135,6 +142,11 @@ final class SimulatedServer {
         @Override
         public DataTree tree() {
             return log.tree(position);
+        }
+
+        @Override
+        public FanOutScheduler fanOut() {
+            return fanOut;
         }
 
         @Override

@@ -5,7 +5,6 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.AnonymousSubscribers;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
@@ -330,11 +329,14 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
                 reject(ProblemException.notAllowed(policy.decide(identity, Action.READ, Resource.namespace(namespace))
                         .reason()));
             } else if (!before.policy().rolesOf(identity).equals(policy.rolesOf(identity))) {
-                if (readsMore(before, caller, tree)) {
-                    reject(ProblemException.withheld(Withheld.DENIED, namespace));
-                } else if (readsMore(caller, before, tree)) {
-                    feed.resync();
-                }
+                AuthenticatedCaller now = caller;
+                feed.inTurn(() -> {
+                    if (readsMore(before, now, tree)) {
+                        reject(ProblemException.withheld(Withheld.DENIED, namespace));
+                    } else if (readsMore(now, before, tree)) {
+                        feed.resync();
+                    }
+                });
             }
         }
 
@@ -345,7 +347,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         private boolean readsMore(AuthenticatedCaller one, AuthenticatedCaller other, DataTree tree) {
             return !other.isAllowed(Action.READ, Resource.namespace(namespace))
-                    && KeyIndex.all(new ConfigTree(tree), namespace).stream()
+                    && loop.keys().under(new ConfigTree(tree), namespace, "").stream()
                             .anyMatch(key -> one.canReadKey(namespace, key) && !other.canReadKey(namespace, key));
         }
 

@@ -108,7 +108,8 @@ final class KeySubscriber implements ChangeSubscriber {
         presented = identified ? from : SubscriptionCursor.NONE;
         overlay = new GrayOverlay(loop.grayReleases, subscriber);
         access = new SubscriptionAccess(subscriber, overlay, request, connection.readFilter(), loop.view.tree());
-        feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, from.zxid());
+        feed = new ChangeSubscription(
+                loop.dispatcher, subscriber.namespace(), this, from.zxid(), connection.pushLane());
     }
 
     /** Handles a delivery acknowledgment. */
@@ -271,15 +272,16 @@ final class KeySubscriber implements ChangeSubscriber {
         if (!changes.changes().isEmpty() || !gray.isEmpty()) {
             audit(tree);
         }
-        EncodedKeys keys = gray.isEmpty() ? changes.encode(EncodedKeys.ENCODED) : new EncodedKeys();
+        ChangeSet all = changes;
         if (!gray.isEmpty()) {
             adopt(overlay.values(tree));
             beginResync();
-            Map<ConfigKey, KeyChange> all = new LinkedHashMap<>();
-            changes.changes().forEach(change -> all.put(change.key(), change));
-            readable(gray, tree).forEach(change -> all.putIfAbsent(change.key(), change));
-            all.values().forEach(keys::add);
+            Map<ConfigKey, KeyChange> byKey = new LinkedHashMap<>();
+            changes.changes().forEach(change -> byKey.put(change.key(), change));
+            readable(gray, tree).forEach(change -> byKey.putIfAbsent(change.key(), change));
+            all = changes.with(List.copyOf(byKey.values()));
         }
+        EncodedKeys keys = all.encode(EncodedKeys.ENCODED);
         boolean last = changes.isComplete();
         pushed(false, last, tree.zxid(), keys, cursor(tree, last ? tree.zxid() : changes.zxid(), last, ""));
     }
@@ -389,7 +391,7 @@ final class KeySubscriber implements ChangeSubscriber {
         boolean deferred = !keys.isComplete();
         keys.onSuccess(sorted -> {
                     begun.start(sorted);
-                    proceed(begun);
+                    feed.inTurn(() -> proceed(begun));
                     if (deferred && !left) {
                         flush();
                     }

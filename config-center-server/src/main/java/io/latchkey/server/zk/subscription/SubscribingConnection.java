@@ -1,6 +1,7 @@
 package io.latchkey.server.zk.subscription;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.zk.authz.ClientReadFilter;
 import io.latchkey.zab.tree.Caller;
 import java.util.List;
@@ -19,6 +20,9 @@ public interface SubscribingConnection {
 
     /** Sends a response that consists of a header only. */
     void respond(int xid, ErrorCode err);
+
+    /** Returns the queue of the work for this connection's subscriptions, which precedes each response. */
+    FanOutScheduler.Lane pushLane();
 
     /** Returns whether pushes must wait. If so, the connection calls {@link SubscriptionHandler#onDrain} later. */
     boolean isFull();

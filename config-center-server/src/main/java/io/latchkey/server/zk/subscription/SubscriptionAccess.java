@@ -18,6 +18,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class SubscriptionAccess {
     private HeldKeys named;
     /** A sample of the keys that were hidden after the client had received them. */
     private HeldKeys hidden = HeldKeys.NONE;
+    /** Adds the keys that new roles have hidden. That scans the namespace, so it waits for the subscription's turn. */
+    private final List<Runnable> scans = new ArrayList<>(0);
+
     /** Whether the client has the values that it may currently read. */
     private boolean delivered;
 
@@ -139,11 +143,11 @@ final class SubscriptionAccess {
             return false;
         }
         if (delivered) {
-            hide(overlay.heldKeys(
+            scans.add(() -> hide(overlay.heldKeys(
                     tree,
                     name -> subscriber.subscribesTo(name)
                             && mayRead(before, key(name), tree)
-                            && !mayRead(key(name), tree)));
+                            && !mayRead(now, key(name), tree))));
         }
         return true;
     }
@@ -166,6 +170,8 @@ final class SubscriptionAccess {
     /** Returns why a snapshot of this tree must be withheld. If the result is null, the caller must send it. */
     @Nullable
     Withheld check(DataTree tree) {
+        scans.forEach(Runnable::run);
+        scans.clear();
         HeldKeys held = named.and(hidden);
         boolean readsNothing = visibility() == Visibility.NOTHING
                 || (!delivered && held.names().isEmpty() && aclsHideAllKeys(tree));

@@ -20,15 +20,16 @@ import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -193,77 +194,102 @@ public final class WatchTable {
         if (isEmpty()) {
             return;
         }
+        Firing firing = new Firing();
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
             switch (changes.get(i)) {
                 case Change.DataChanged c
                 when !isCampaignRewrite(c, before) ->
-                    notifyWatchers(
-                            node(c.path(), EventType.DATA),
-                            EventType.DATA,
-                            c.path(),
-                            committed.zxid(),
-                            c.node().acl());
+                    firing.ofNode(EventType.DATA, c.path(), c.node().acl());
                 case Change.Created c -> {
-                    notifyWatchers(
-                            node(c.path(), EventType.CREATED),
-                            EventType.CREATED,
-                            c.path(),
-                            committed.zxid(),
-                            c.node().acl());
-                    fireChildren(c.path(), committed, before);
+                    firing.ofNode(EventType.CREATED, c.path(), c.node().acl());
+                    firing.ofParent(c.path(), committed.tree(), before);
                 }
+                // A hidden default znode is deleted only to be replaced, so it sends no event.
                 case Change.Deleted c
                 when !HiddenDefaultNodes.isUnused(c.was()) -> {
-                    // A hidden default znode is deleted only to be replaced, so it sends no event.
-                    // A client that watches both the znode and its children receives one event.
-                    Set<WatchingConnection> found = new LinkedHashSet<>(node(c.path(), EventType.DELETED));
-                    children.trigger(c.path(), found, watcher -> watcher.canSeeEvent(EventType.DELETED, c.path()));
-                    notifyWatchers(
-                            found,
-                            EventType.DELETED,
-                            c.path(),
-                            committed.zxid(),
-                            c.was().acl());
-                    fireChildren(c.path(), committed, before);
+                    firing.ofNode(EventType.DELETED, c.path(), c.was().acl());
+                    firing.ofParent(c.path(), committed.tree(), before);
                 }
                 case Change.OfNode _, Change.SessionOpened _, Change.SessionAttached _, Change.SessionClosed _ -> {}
             }
         }
+        firing.notifyWatchers(committed.zxid());
         publish();
     }
 
-    private Set<WatchingConnection> node(String path, EventType type) {
-        if (nodes.size == 0) {
-            return Set.of();
-        }
-        Set<WatchingConnection> found = new LinkedHashSet<>();
-        nodes.trigger(path, found, watcher -> watcher.canSeeEvent(type, path));
-        return found;
-    }
+    /** The watches at one path that an event can trigger. */
+    private record Watched(WatchIndex index, String path, boolean recursiveOnly) {}
 
-    private void fireChildren(String path, Committed committed, DataTree before) {
-        String parent = ZPath.parent(path);
-        if (!children.byPath.containsKey(parent)) {
-            return;
-        }
-        Set<WatchingConnection> found = new LinkedHashSet<>();
-        children.trigger(parent, found, watcher -> watcher.canSeeEvent(EventType.CHILDREN, path));
-        ZNode node = committed.tree().node(parent);
-        if (node == null) {
-            node = before.node(parent); // The parent is deleted later in the same transaction.
-        }
-        notifyWatchers(found, EventType.CHILDREN, parent, committed.zxid(), node == null ? null : node.acl());
-    }
+    /**
+     * The events of one transaction, by watched path. The watchers of a path share its list, so the work here is the sum
+     * of the events and the watches, not their product.
+     */
+    private final class Firing {
+        private final Map<Watched, List<WatchEvent>> events = new LinkedHashMap<>();
+        private int count;
 
-    private void notifyWatchers(
-            Set<WatchingConnection> watchers, EventType type, String path, long zxid, @Nullable List<Acl> acl) {
-        MinAvgMaxRecorder tally = fanOut.get(type);
-        if (tally != null && !watchers.isEmpty()) {
-            tally.add(watchers.size());
+        void ofNode(EventType type, String path, List<Acl> acl) {
+            WatchEvent event = new WatchEvent(count++, type, path, path, acl);
+            add(nodes, path, false, event);
+            if (type == EventType.DELETED) {
+                add(children, path, false, event);
+            }
+            for (String above = path; nodes.recursive > 0 && above.length() > 1; ) {
+                above = ZPath.parent(above);
+                add(nodes, above, true, event);
+            }
         }
-        for (WatchingConnection watcher : watchers) {
-            watcher.onEvent(type, path, zxid, acl);
+
+        void ofParent(String path, DataTree after, DataTree before) {
+            String parent = ZPath.parent(path);
+            if (children.byPath.containsKey(parent)) {
+                ZNode node = after.node(parent);
+                if (node == null) {
+                    node = before.node(parent); // The parent is deleted later in the same transaction.
+                }
+                List<Acl> acl = node == null ? null : node.acl();
+                add(children, parent, false, new WatchEvent(count++, EventType.CHILDREN, parent, path, acl));
+            }
+        }
+
+        private void add(WatchIndex index, String path, boolean recursiveOnly, WatchEvent event) {
+            if (index.byPath.containsKey(path)) {
+                events.computeIfAbsent(new Watched(index, path, recursiveOnly), _ -> new ArrayList<>(1))
+                        .add(event);
+            }
+        }
+
+        void notifyWatchers(long zxid) {
+            if (events.isEmpty()) {
+                return;
+            }
+            Map<WatchingConnection, List<List<WatchEvent>>> byWatcher = new LinkedHashMap<>();
+            events.forEach((watched, all) -> {
+                int notified = watched.index()
+                        .trigger(
+                                watched,
+                                all,
+                                (watcher, triggered) -> byWatcher
+                                        .computeIfAbsent(watcher, _ -> new ArrayList<>(1))
+                                        .add(triggered));
+                if (notified > 0) {
+                    all.forEach(event ->
+                            Objects.requireNonNull(fanOut.get(event.type())).add(notified));
+                }
+            });
+            byWatcher.forEach((watcher, lists) -> watcher.onEvents(zxid, () -> merged(lists)));
+        }
+
+        /** A client with several matching watches receives an event once. */
+        private static List<WatchEvent> merged(List<List<WatchEvent>> lists) {
+            return lists.size() == 1
+                    ? lists.getFirst()
+                    : lists.stream()
+                            .flatMap(List::stream)
+                            .distinct()
+                            .sorted(Comparator.comparingInt(WatchEvent::position))
+                            .toList();
         }
     }
 
@@ -404,63 +430,44 @@ public final class WatchTable {
             return new WatchList(watching, size - (WatchList.LISTED_MAX - capacity));
         }
 
-        /**
-         * Adds to {@code found} the watchers of this path and the recursive watchers of its ancestors, consuming
-         * one-shot watches.
-         *
-         * @param filter tests whether a watcher may see the event
-         */
-        void trigger(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
-            triggerAt(path, found, filter);
-            if (recursive == 0) {
-                return;
-            }
-            int slash = path.lastIndexOf('/');
-            while (slash > 0) {
-                recursiveAt(path.substring(0, slash), found, filter);
-                slash = path.lastIndexOf('/', slash - 1);
-            }
-            if (path.length() > 1) {
-                recursiveAt("/", found, filter);
-            }
-        }
-
-        private void triggerAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
-            Map<WatchingConnection, Integer> watchers = byPath.get(path);
-            if (watchers == null) {
-                return;
-            }
-            Iterator<Map.Entry<WatchingConnection, Integer>> entries =
-                    watchers.entrySet().iterator();
-            while (entries.hasNext()) {
+        /** Passes each watcher the events that its watches at the path report, and consumes one-shot watches. */
+        int trigger(Watched watched, List<WatchEvent> events, BiConsumer<WatchingConnection, List<WatchEvent>> notify) {
+            Map<WatchingConnection, Integer> watchers = byPath.getOrDefault(watched.path(), Map.of());
+            int modes = watched.recursiveOnly() ? WatchMode.RECURSIVE.bit : ~0;
+            int notified = 0;
+            for (var entries = watchers.entrySet().iterator(); entries.hasNext(); ) {
                 Map.Entry<WatchingConnection, Integer> entry = entries.next();
-                if (!filter.test(entry.getKey())) {
-                    continue;
+                WatchingConnection watcher = entry.getKey();
+                int lasting = entry.getValue() & ~WatchMode.ONE_SHOT.bit;
+                WatchEvent once =
+                        (entry.getValue() & modes & WatchMode.ONE_SHOT.bit) == 0 ? null : firstSeen(events, watcher);
+                if ((lasting & modes) != 0) {
+                    notify.accept(watcher, events);
+                    notified++;
+                } else if (once != null) {
+                    notify.accept(watcher, List.of(once));
+                    notified++;
                 }
-                found.add(entry.getKey());
-                int left = entry.getValue() & ~WatchMode.ONE_SHOT.bit;
-                if (left == 0) {
+                if (once != null && lasting == 0) {
                     entries.remove();
-                    forget(entry.getKey(), path);
-                } else {
-                    entry.setValue(left);
+                    forget(watcher, watched.path());
+                } else if (once != null) {
+                    entry.setValue(lasting);
                 }
             }
             if (watchers.isEmpty()) {
-                byPath.remove(path);
+                byPath.remove(watched.path());
             }
+            return notified;
         }
 
-        private void recursiveAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
-            Map<WatchingConnection, Integer> watchers = byPath.get(path);
-            if (watchers == null) {
-                return;
-            }
-            for (Map.Entry<WatchingConnection, Integer> entry : watchers.entrySet()) {
-                if ((entry.getValue() & WatchMode.RECURSIVE.bit) != 0 && filter.test(entry.getKey())) {
-                    found.add(entry.getKey());
+        private static @Nullable WatchEvent firstSeen(List<WatchEvent> events, WatchingConnection watcher) {
+            for (WatchEvent event : events) {
+                if (watcher.canSeeEvent(event.type(), event.changedPath())) {
+                    return event;
                 }
             }
+            return null;
         }
 
         private void forget(WatchingConnection watcher, String path) {

@@ -1,8 +1,7 @@
 package io.latchkey.server.zk.watch;
 
-import io.latchkey.zab.tree.Acl;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** A connection that watches znodes. */
 public interface WatchingConnection {
@@ -17,8 +16,9 @@ public interface WatchingConnection {
     boolean canSeeEvent(EventType type, String path);
 
     /**
-     * @param acl the changed znode's ACL, which determines whether this watcher may see the event; null if one
-     *     transaction both created and deleted the znode
+     * Sends those events of a transaction that the connection may see, now or before its next response.
+     *
+     * @param events lists them in order, which may be slow
      */
-    void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl);
+    void onEvents(long zxid, Supplier<List<WatchEvent>> events);
 }

@@ -7,9 +7,8 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.Reservation;
 import io.latchkey.server.delivery.DeliveryTable;
-import io.latchkey.zab.tree.Acl;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WatchMemoryTest {
@@ -24,7 +23,7 @@ class WatchMemoryTest {
         }
 
         @Override
-        public void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
+        public void onEvents(long zxid, Supplier<List<WatchEvent>> events) {
             throw new AssertionError("unexpected change");
         }
     }

@@ -133,7 +133,12 @@ public final class ConfigContentService {
                 .compose(serving -> loop.withTimeout(loop.view().sync()))
                 .recover(
                         failure -> failure instanceof NotServingException ? syncedTree() : Future.failedFuture(failure))
-                .onSuccess(tree -> loop.reads().beforeExpose(tree.zxid()));
+                .compose(_ -> inTurn());
+    }
+
+    /** These protocols only notify their clients, which then all fetch the values at once. */
+    private Future<DataTree> inTurn() {
+        return shown(closed ? Future.succeededFuture() : loop.view().fanOut().turn());
     }
 
     /**
@@ -142,8 +147,7 @@ public final class ConfigContentService {
      */
     public Future<DataTree> localTree() {
         return loop.view().state().serving()
-                ? loop.withTimeout(loop.reads().tree())
-                        .onSuccess(tree -> loop.reads().beforeExpose(tree.zxid()))
+                ? loop.withTimeout(loop.reads().tree()).compose(_ -> inTurn())
                 : syncedTree();
     }
 

@@ -12,12 +12,10 @@ import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -27,8 +25,6 @@ import java.util.function.Predicate;
  */
 final class LongPollRegistry implements LoopObserver {
     static final long FOREVER = Long.MAX_VALUE;
-
-    private static final int BATCH_SIZE = 50;
 
     private final Vertx vertx;
     private final LocalTreeView view;
@@ -116,20 +112,7 @@ final class LongPollRegistry implements LoopObserver {
         }
         missedTransactions = false;
         touched.clear();
-        checkBatch(new ArrayDeque<>(concerned));
-    }
-
-    /** Checks a few waits per event loop task, so that other clients, including the writer, are served in between. */
-    private void checkBatch(Queue<LongPoll> concerned) {
-        for (int i = 0; i < BATCH_SIZE && !concerned.isEmpty(); i++) {
-            LongPoll wait = concerned.remove();
-            if (wait.over.test(view.tree())) {
-                wait.end();
-            }
-        }
-        if (!concerned.isEmpty()) {
-            vertx.runOnContext(next -> checkBatch(concerned));
-        }
+        concerned.forEach(LongPoll::check);
     }
 
     private final class LongPoll {
@@ -139,10 +122,23 @@ final class LongPollRegistry implements LoopObserver {
         private final Predicate<DataTree> over;
         private final Promise<Void> promise = Promise.promise();
         private long timer = NONE;
+        private boolean checkDue;
 
         LongPoll(Set<String> names, Predicate<DataTree> over) {
             this.names = names;
             this.over = over;
+        }
+
+        void check() {
+            if (!checkDue) {
+                checkDue = true;
+                view.fanOut().run(() -> {
+                    checkDue = false;
+                    if (!promise.future().isComplete() && over.test(view.tree())) {
+                        end();
+                    }
+                });
+            }
         }
 
         void end() {

@@ -219,20 +219,7 @@ enum ServerMutations implements SourceMutation {
     TOLD_FOR_EACH_WATCH(
             Runs.WITHOUT_LOCKS,
             "a client with two matching watches receives the event twice",
-            server(
-                    "zk/watch/WatchTable",
-                    "Set<WatchingConnection> found = new LinkedHashSet<>();\n        nodes.trigger",
-                    "Set<WatchingConnection> found = new LinkedHashSet<>() { public boolean "
-                            + "add(WatchingConnection w) { if (!super.add(w)) w.onEvent(type, path, zxidNow, null); "
-                            + "return true; } }; nodes.trigger"),
-            server(
-                    "zk/watch/WatchTable",
-                    "private final int watchesMax;",
-                    "private final int watchesMax; private long zxidNow;"),
-            server(
-                    "zk/watch/WatchTable",
-                    "List<Change> changes = committed.changes();",
-                    "List<Change> changes = committed.changes(); zxidNow = committed.zxid();")),
+            server("zk/watch/WatchTable", ".distinct()", "")),
     RECURSIVE_FORGOTTEN(
             Runs.WITHOUT_LOCKS,
             "recursive watches are not restored after a reconnection",

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelPromise;
+import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.Ticker;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -156,6 +157,7 @@ final class SimVertx {
                 }
                 case "executeBlocking" -> executeBlocking((Callable<Object>) arguments[0]);
                 case "owner" -> vertx;
+                case "nettyEventLoop" -> this;
                 default -> throw unsupported(method);
             };
         }
@@ -164,6 +166,14 @@ final class SimVertx {
         public void execute(Runnable task) {
             lastTaskMs = Math.max(lastTaskMs, clock.nowMs() + (lagMs == 0 ? 0 : random.below(lagMs + 1)));
             runAfter(lastTaskMs - clock.nowMs(), task);
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            runAfter(unit.toMillis(delay), task);
+            return implement(ScheduledFuture.class, (self, method, arguments) -> {
+                throw unsupported(method);
+            });
         }
 
         void runAfter(long delayMs, Runnable task) {
