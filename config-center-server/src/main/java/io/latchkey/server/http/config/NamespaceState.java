@@ -7,7 +7,6 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.release.PointInTime;
 import io.latchkey.server.config.release.PointInTimeView;
-import io.latchkey.zab.tree.ZNode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -47,10 +46,7 @@ record NamespaceState(
      * @param more further names to include
      */
     Stream<String> names(KeyIndex index, String prefix, String after, Collection<String> more) {
-        ZNode node = config.namespaceNode(namespace);
-        List<String> live = node == null
-                ? List.of()
-                : index.page(node, "", Integer.MAX_VALUE).keys();
+        List<String> live = index.under(config, namespace, "");
         NavigableSet<String> others = new TreeSet<>(more);
         if (past != null) {
             others.addAll(past.deletedSince());
