@@ -5454,7 +5454,7 @@ components:
                     sinceMs: {$ref: "#/components/schemas/Moment", description: Time of the registration}
     Locks:
       type: object
-      required: [total, complete, nowMs, deadlocks, locks]
+      required: [total, complete, nowMs, knownSinceMs, deadlocks, certainDeadlocks, locks]
       properties:
         next: {$ref: "#/components/schemas/Next"}
         deadlocks: {type: integer, description: "Number of current deadlocks, certain and possible"}

@@ -1,7 +1,5 @@
 package io.latchkey.cli.locks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
@@ -14,6 +12,7 @@ import io.latchkey.client.Leadership;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.LossReason;
+import io.latchkey.server.api.JsonField;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -176,20 +175,24 @@ public final class ElectCommand extends PrintingCommand {
         changes.drainPermits();
     }
 
+    /** The JSON output for a change of the leader. */
+    private record Term(
+            String election,
+            @JsonField(writeNull = true) @Nullable Leader leader) {}
+
+    private record Leader(String owner, String epoch, long sinceMs, String session) {
+        static Leader of(LockInfo.Entry entry) {
+            return new Leader(
+                    entry.owner(),
+                    String.valueOf(entry.token().zxid()),
+                    entry.since().toEpochMilli(),
+                    "0x" + Long.toHexString(entry.sessionId()));
+        }
+    }
+
     private void show(LockInfo.@Nullable Entry leader) {
         if (asJson()) {
-            ObjectNode line = ApiClient.object();
-            line.put("election", name);
-            if (leader == null) {
-                line.putNull("leader");
-            } else {
-                line.putObject("leader")
-                        .put("owner", leader.owner())
-                        .put("epoch", String.valueOf(leader.token().zxid()))
-                        .put("sinceMs", leader.since().toEpochMilli())
-                        .put("session", "0x" + Long.toHexString(leader.sessionId()));
-            }
-            printJsonLine(line);
+            printJsonLine(new Term(name, leader == null ? null : Leader.of(leader)));
         } else if (leader == null) {
             out().println(Table.time(Instant.now().toEpochMilli()) + "  " + name + " has no leader");
         } else {

@@ -1,9 +1,8 @@
 package io.latchkey.cli.locks;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.latchkey.cli.support.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ApiClient.Listing;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.CliException;
@@ -12,13 +11,20 @@ import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.locks.DeadlockList;
 import io.latchkey.server.api.locks.ForcedReleaseRequest;
 import io.latchkey.server.api.locks.ForcedReleaseResponse;
-import java.util.ArrayList;
+import io.latchkey.server.api.locks.LockList;
+import io.latchkey.server.api.locks.LockList.Holder;
+import io.latchkey.server.api.locks.LockList.Layout;
+import io.latchkey.server.api.locks.LockList.Lock;
+import io.latchkey.server.api.locks.LockPlace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -102,7 +108,7 @@ public final class LocksCommand extends ApiCommand {
     private final ForcedReleaseOptions forcing = new ForcedReleaseOptions();
 
     /** The last output of {@code --watch}. */
-    private JsonNode shown = MissingNode.getInstance();
+    private @Nullable LockList shown;
 
     /** Whether no server could respond last time. */
     private boolean unavailable;
@@ -146,7 +152,7 @@ public final class LocksCommand extends ApiCommand {
         if (history) {
             return history();
         } else if (deadlocks) {
-            return deadlocks(client().get("/locks/deadlocks"));
+            return deadlocks(client().get("/locks/deadlocks", DeadlockList.class));
         }
         if (forcing.wanted) {
             return forceRelease();
@@ -171,9 +177,10 @@ public final class LocksCommand extends ApiCommand {
         }
         String wanted = name;
         LockHistoryQuery query = new LockHistoryQuery(client().perServer(), this::printNote);
-        JsonNode history = query.matching(historyFilters, wanted == null ? null : path(wanted, election), limit);
+        MergedLockHistory.Result history =
+                query.matching(historyFilters, wanted == null ? null : path(wanted, election), limit);
         CommandResult result = LockHistoryTable.of(history, wanted == null);
-        boolean found = !history.path("holds").isEmpty() || history.has(LockHistoryQuery.PREVIOUS);
+        boolean found = !history.holds().isEmpty() || history.previous() != null;
         if (found || wanted == null || wanted.startsWith("/") || !query.hasHolds(path(wanted, !election))) {
             return result;
         }
@@ -188,26 +195,31 @@ public final class LocksCommand extends ApiCommand {
     }
 
     private CommandResult forceRelease() throws InterruptedException {
-        JsonNode answer = client().get(address(PAGE_MAX)); // --limit must not hide a holder.
-        JsonNode locks = answer.path("locks");
+        LockList answer = client().get(address(PAGE_MAX), LockList.class); // --limit must not hide a holder.
+        List<Lock> locks = answer.locks();
         if (locks.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, describeEmpty(answer));
         }
-        List<JsonNode> holders = entries(locks, "holders");
-        JsonNode entry = forcing.choose(holders, entries(locks, "queue"), String.valueOf(name));
+        List<LockPlace> holders = locks.stream()
+                .flatMap(lock -> lock.holders().stream())
+                .map(Holder::place)
+                .toList();
+        List<LockPlace> waiters =
+                locks.stream().flatMap(lock -> lock.queue().stream()).toList();
+        LockPlace entry = forcing.choose(holders, waiters, String.valueOf(name));
         boolean holds = holders.contains(entry);
-        String who = holder(entry) + " (token " + entry.path("token").asText() + ")";
+        String who = holder(entry.owner(), entry.session()) + " (token " + entry.token() + ")";
         if (!forcing.confirmed) {
             confirm((holds
                             ? "force-release the hold of " + who + " on " + name
                                     + "? A waiter can acquire it immediately, even if the holder is still running."
                             : "remove " + who + " from the queue of " + name + "?")
-                    + (entry.path("closesSession").asBoolean()
+                    + (entry.closesSession()
                             ? " This closes its session, with all of its locks and ephemeral znodes, because a ZooKeeper"
                                     + " client would not notice otherwise."
                             : ""));
         }
-        ForcedReleaseResponse done = forcing.send(client(), locks.path(0), entry, !holds);
+        ForcedReleaseResponse done = forcing.send(client(), locks.getFirst(), entry, !holds);
         long others = done.otherHolders();
         String text;
         if (!holds) {
@@ -221,25 +233,15 @@ public final class LocksCommand extends ApiCommand {
         return new CommandResult(done, text + (done.sessionClosed() ? "; its session was closed" : ""));
     }
 
-    private static List<JsonNode> entries(JsonNode locks, String side) {
-        return locks.valueStream()
-                .flatMap(lock -> lock.path(side).valueStream())
-                .toList();
-    }
-
-    private String describeEmpty(JsonNode answer) {
-        return answer.path("layout").asText().equals("UNKNOWN")
+    private String describeEmpty(LockList answer) {
+        return answer.layout() == Layout.UNKNOWN
                 ? "'" + name
                         + "' has an unknown layout: it is not a lock queue or a LeaderLatch, but another recipe may be using it"
                 : "'" + name + "' is free: it has no holder and no waiters";
     }
 
-    private static boolean isLeaderLatch(JsonNode answer) {
-        return answer.path("layout").asText().equals("LEADER_LATCH");
-    }
-
-    private JsonNode read(String address) throws InterruptedException {
-        return name == null ? client().getUpTo(limit, address, "locks") : client().get(address);
+    private Listing<LockList> read(String address) throws InterruptedException {
+        return client().getUpTo(name == null ? limit : Integer.MAX_VALUE, address, LockList.class);
     }
 
     private String address(int max) {
@@ -250,135 +252,132 @@ public final class LocksCommand extends ApiCommand {
         return "/locks?path=" + KeyName.encode(path(wanted, election)) + "&places=" + max;
     }
 
-    private void again(JsonNode answer) {
+    private void again(Listing<LockList> answer) {
         if (asJson()) {
             printJsonLine(answer);
         } else {
             out().clearScreen();
-            out().println(Table.time(answer.path("nowMs")));
+            out().println(Table.time(answer.page().nowMs()));
             print(answer);
         }
         flushOrExit();
+        shown = answer.page();
     }
 
-    private void print(JsonNode answer) {
+    private void print(Listing<LockList> listing) {
+        LockList answer = listing.page();
         if (asJson()) {
-            printJson(answer);
+            printJson(listing);
         } else if (name == null) {
             printAll(answer);
-        } else if (answer.path("locks").isEmpty()) {
+        } else if (answer.locks().isEmpty()) {
             out().println(describeEmpty(answer));
-        } else if (isLeaderLatch(answer)) {
-            printLeaderLatch(answer.path("locks").path(0), answer.path("nowMs").asLong());
+        } else if (answer.layout() == Layout.LEADER_LATCH) {
+            printLeaderLatch(answer.locks().getFirst(), answer.nowMs());
         } else {
-            answer.path("locks")
-                    .forEach(lock -> printOne(lock, answer.path("nowMs").asLong()));
+            answer.locks().forEach(lock -> printOne(lock, answer.nowMs()));
         }
     }
 
-    private void printAll(JsonNode answer) {
-        if (answer.path("locks").isEmpty()) {
+    private void printAll(LockList answer) {
+        if (answer.locks().isEmpty()) {
             out().println("no locks are in use");
             return;
         }
         Table table = new Table("LOCK", "KIND", "HELD BY", "SINCE", "WAITING");
-        for (JsonNode lock : answer.path("locks")) {
-            JsonNode first = lock.path("holders").path(0);
-            int others = lock.path("held").asInt() - 1;
-            table.row(
-                    lock.path("name").asText(),
-                    lock.path("kind").asText().toLowerCase(Locale.ROOT),
-                    (first.isMissingNode() ? "-" : holder(first))
-                            + (others > 0 ? " and " + others + " more" : "")
-                            + minHold(first, answer.path("nowMs").asLong()),
-                    Table.time(first.path(first.path("heldSinceMs").isNumber() ? "heldSinceMs" : "sinceMs")),
-                    lock.path("waiting").asText());
-        }
-        table.print(out());
-        int certain = answer.path("certainDeadlocks").asInt();
-        printDeadlocks(certain, "deadlock");
-        printDeadlocks(answer.path("deadlocks").asInt() - certain, "possible deadlock");
-        int total = answer.path("total").asInt();
-        if (total > answer.path("locks").size()) {
-            printNote("showing " + answer.path("locks").size() + " of " + total + " locks; use --limit to show more");
-        }
-    }
-
-    private void printOne(JsonNode lock, long nowMs) {
-        Table table = new Table("PLACE", "MODE", "OWNER", "SESSION", "TOKEN", "QUEUED", "AGE", "GRANTED");
-        lock.path("holders").forEach(holder -> row(table, "holds", holder, nowMs));
-        int place = 1;
-        for (JsonNode waiting : lock.path("queue")) {
-            row(table, String.valueOf(place++), waiting, nowMs);
-        }
-        table.print(out());
-        int more = lock.path("waiting").asInt() - lock.path("queue").size();
-        if (more > 0) {
-            printNote(more + " more waiters; use --limit to show them");
-        }
-    }
-
-    private void printLeaderLatch(JsonNode election, long nowMs) {
-        Table table = new Table("ROLE", "PARTICIPANT", "SESSION", "JOINED", "AGE");
-        for (String side : List.of("holders", "queue")) {
-            for (JsonNode entry : election.path(side)) {
-                table.row(
-                        side.equals("holders") ? "leader" : "candidate",
-                        entry.path("owner").asText(),
-                        entry.path("session").asText(),
-                        Table.time(entry.path("sinceMs")),
-                        DurationConverter.format(nowMs - entry.path("sinceMs").asLong()));
+        for (Lock lock : answer.locks()) {
+            String heldBy = "-";
+            String since = "";
+            if (!lock.holders().isEmpty()) {
+                Holder first = lock.holders().getFirst();
+                LockPlace place = first.place();
+                int others = lock.held() - 1;
+                heldBy = holder(place.owner(), place.session())
+                        + (others > 0 ? " and " + others + " more" : "")
+                        + minHold(place, answer.nowMs());
+                since = Table.time(Objects.requireNonNullElse(first.heldSinceMs(), place.sinceMs()));
             }
+            table.row(lock.name(), lock.kind().toLowerCase(Locale.ROOT), heldBy, since, String.valueOf(lock.waiting()));
         }
         table.print(out());
-        int more = election.path("waiting").asInt() - election.path("queue").size();
-        if (more > 0) {
-            printNote(more + " more candidates; use --limit to show them");
+        printDeadlocks(answer.certainDeadlocks(), "deadlock");
+        printDeadlocks(answer.deadlocks() - answer.certainDeadlocks(), "possible deadlock");
+        if (answer.total() > answer.locks().size()) {
+            printNote(
+                    "showing " + answer.locks().size() + " of " + answer.total() + " locks; use --limit to show more");
         }
     }
 
-    private void printDeadlocks(int count, String kind) {
+    private void printOne(Lock lock, long nowMs) {
+        Table table = new Table("PLACE", "MODE", "OWNER", "SESSION", "TOKEN", "QUEUED", "AGE", "GRANTED");
+        lock.holders().forEach(holder -> row(table, "holds", holder.place(), holder.heldSinceMs(), nowMs));
+        int place = 1;
+        for (LockPlace waiting : lock.queue()) {
+            row(table, String.valueOf(place++), waiting, null, nowMs);
+        }
+        table.print(out());
+        printHidden(lock, "waiters");
+    }
+
+    private void printLeaderLatch(Lock election, long nowMs) {
+        Table table = new Table("ROLE", "PARTICIPANT", "SESSION", "JOINED", "AGE");
+        BiConsumer<String, LockPlace> row = (role, entry) -> table.row(
+                role,
+                entry.owner(),
+                entry.session(),
+                Table.time(entry.sinceMs()),
+                DurationConverter.format(nowMs - entry.sinceMs()));
+        election.holders().forEach(leader -> row.accept("leader", leader.place()));
+        election.queue().forEach(candidate -> row.accept("candidate", candidate));
+        table.print(out());
+        printHidden(election, "candidates");
+    }
+
+    private void printHidden(Lock lock, String waiters) {
+        int more = lock.waiting() - lock.queue().size();
+        if (more > 0) {
+            printNote(more + " more " + waiters + "; use --limit to show them");
+        }
+    }
+
+    private void printDeadlocks(long count, String kind) {
         if (count > 0) {
             printNote(count + " " + kind + (count == 1 ? "" : "s") + ": see latchkey locks --deadlocks");
         }
     }
 
-    private static CommandResult deadlocks(JsonNode answer) {
-        List<String> lines = new ArrayList<>();
-        for (JsonNode deadlock : answer.path("deadlocks")) {
-            lines.add(Table.time(deadlock.path("sinceMs")) + "  "
-                    + (deadlock.path("certain").asBoolean() ? "deadlock: " : "possible deadlock: ")
-                    + deadlock.path("text").asText());
-        }
+    private static CommandResult deadlocks(DeadlockList answer) {
+        List<String> lines = answer.current().deadlocks().stream()
+                .map(deadlock -> Table.time(deadlock.sinceMs()) + "  "
+                        + (deadlock.certain() ? "deadlock: " : "possible deadlock: ") + deadlock.text())
+                .toList();
         return new CommandResult(answer, lines.isEmpty() ? List.of("no deadlocks") : lines);
     }
 
-    private static void row(Table table, String place, JsonNode entry, long nowMs) {
+    private static void row(Table table, String place, LockPlace entry, @Nullable Long heldSinceMs, long nowMs) {
         table.row(
                 place,
-                entry.path("mode").asText().toLowerCase(Locale.ROOT) + minHold(entry, nowMs),
-                entry.path("owner").asText(),
-                entry.path("session").asText(),
-                entry.path("token").asText(),
-                Table.time(entry.path("sinceMs")),
-                DurationConverter.format(nowMs - entry.path("sinceMs").asLong()),
-                Table.time(entry.path("heldSinceMs")));
+                entry.mode().toLowerCase(Locale.ROOT) + minHold(entry, nowMs),
+                entry.owner(),
+                entry.session(),
+                entry.token(),
+                Table.time(entry.sinceMs()),
+                DurationConverter.format(nowMs - entry.sinceMs()),
+                Table.optionalTime(heldSinceMs));
     }
 
-    private static String minHold(JsonNode entry, long nowMs) {
-        long leftMs = entry.path("minHoldUntilMs").asLong() - nowMs;
+    private static String minHold(LockPlace entry, long nowMs) {
+        long leftMs = Objects.requireNonNullElse(entry.minHoldUntilMs(), 0L) - nowMs;
         return leftMs > 0 ? " (minimum hold: " + DurationConverter.format(leftMs) + " left)" : "";
     }
 
-    static String holder(JsonNode entry) {
-        String owner = entry.path("owner").asText();
-        return owner.isEmpty() ? "session " + entry.path("session").asText() : owner;
+    static String holder(String owner, String session) {
+        return owner.isEmpty() ? "session " + session : owner;
     }
 
     /** Shows the locks, and again whenever a server reports a change. Runs until the thread ends. */
     private CommandResult watchLocks(String address) throws InterruptedException {
-        shown = read(address);
-        again(shown);
+        again(read(address));
         // Servers send events only for lock queues, and a znode path may hold another recipe.
         while (name != null && name.startsWith("/")) {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -400,12 +399,12 @@ public final class LocksCommand extends ApiCommand {
     /** Shows the locks if they have changed. Returns false if no server can respond. */
     private boolean refresh(String address) {
         try {
-            JsonNode answer = client().awaitingNewToken(ApiClient.TOKEN_WAIT, () -> read(address));
+            Listing<LockList> answer = client().awaitingNewToken(ApiClient.TOKEN_WAIT, () -> read(address));
             if (unavailable
-                    || !answer.path("locks").equals(shown.path("locks"))
-                    || !answer.path("layout").equals(shown.path("layout"))) {
+                    || shown == null
+                    || !answer.page().locks().equals(shown.locks())
+                    || answer.page().layout() != shown.layout()) {
                 again(answer);
-                shown = answer;
             }
             unavailable = false;
         } catch (InterruptedException e) {
@@ -475,7 +474,7 @@ public final class LocksCommand extends ApiCommand {
         }
 
         /** Selects the entry that the options identify from an API response. */
-        JsonNode choose(List<JsonNode> holders, List<JsonNode> waiters, String name) {
+        LockPlace choose(List<LockPlace> holders, List<LockPlace> waiters, String name) {
             Long wantedToken = token;
             if (wantedToken == null) {
                 if (holders.size() != 1) {
@@ -487,20 +486,16 @@ public final class LocksCommand extends ApiCommand {
                 return holders.getFirst();
             }
             return Stream.concat(holders.stream(), waiters.stream())
-                    .filter(entry -> entry.path("token").asLong() == wantedToken)
+                    .filter(entry -> entry.token().equals(wantedToken.toString()))
                     .findFirst()
                     .orElseThrow(() -> new CliException(
                             ExitCode.NOT_FOUND, "fencing token " + wantedToken + " not found in the queue of " + name));
         }
 
-        ForcedReleaseResponse send(ApiClient client, JsonNode lock, JsonNode entry, boolean waiterOnly)
+        ForcedReleaseResponse send(ApiClient client, Lock lock, LockPlace entry, boolean waiterOnly)
                 throws InterruptedException {
-            ForcedReleaseRequest body = new ForcedReleaseRequest(
-                    lock.path("path").asText(),
-                    entry.path("entry").asText(),
-                    entry.path("token").asText(),
-                    reason,
-                    waiterOnly);
+            ForcedReleaseRequest body =
+                    new ForcedReleaseRequest(lock.path(), entry.entry(), entry.token(), reason, waiterOnly);
             Map<String, String> by = Map.of("Latchkey-Author", KeyName.encode(author));
             return adminKey.send(client, "POST", "/locks/forced-releases", by, body, ForcedReleaseResponse.class);
         }

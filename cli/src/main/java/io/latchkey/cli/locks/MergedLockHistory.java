@@ -1,11 +1,12 @@
 package io.latchkey.cli.locks;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.locks.LockHistory;
+import io.latchkey.server.api.locks.LockHistory.Gap;
+import io.latchkey.server.api.locks.RecordedHold;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -15,27 +16,40 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The lock histories of several servers, each of which fills the gaps of the others. */
 final class MergedLockHistory {
     private static final int PAGE_MAX = 1_000;
 
     private final int limit;
-    private final NavigableMap<JsonNode, ObjectNode> holds = new TreeMap<>(
-            Comparator.<JsonNode>comparingLong(hold -> hold.path("token").asLong())
-                    .thenComparing(hold -> hold.path("path").asText())
+    private final NavigableMap<RecordedHold, RecordedHold> holds =
+            new TreeMap<>(Comparator.<RecordedHold>comparingLong(hold -> Long.parseLong(hold.token()))
+                    .thenComparing(RecordedHold::path)
                     .reversed());
     private final Set<Integer> servers = new TreeSet<>();
-    private List<JsonNode> gaps = List.of();
+    private List<Gap> gaps = List.of();
     private long nowMs;
     private boolean more;
+
+    /** The output of the command. */
+    record Result(
+            List<Integer> servers,
+            long nowMs,
+            boolean more,
+            List<RecordedHold> holds,
+            List<Gap> gaps,
+            @Nullable Previous previous) {}
+
+    /** The hold before the time of {@code --at}, and the gaps since. It is not among the holds, because it does not match. */
+    record Previous(RecordedHold hold, List<Gap> gaps) {}
 
     MergedLockHistory(int limit) {
         this.limit = limit;
     }
 
     /** Queries one server after another until the history is complete. Fails only if none responds with a history. */
-    static JsonNode fetch(List<ApiClient> clients, String address, int limit, Consumer<String> notes)
+    static Result fetch(List<ApiClient> clients, String address, int limit, Consumer<String> notes)
             throws InterruptedException {
         MergedLockHistory merged = new MergedLockHistory(limit);
         List<CliException> failures = new ArrayList<>();
@@ -43,7 +57,7 @@ final class MergedLockHistory {
             try {
                 merged.add(pages(client, address, limit));
                 if (merged.isComplete()) {
-                    return merged.json();
+                    return merged.result();
                 }
             } catch (CliException e) {
                 if (e instanceof AccessDeniedException && merged.servers.isEmpty()) {
@@ -56,51 +70,48 @@ final class MergedLockHistory {
             throw failures.get(0);
         }
         failures.forEach(e -> notes.accept("skipped a server: " + e.getMessage()));
-        return merged.json();
+        return merged.result();
     }
 
-    private static List<JsonNode> pages(ApiClient client, String address, int limit) throws InterruptedException {
-        List<JsonNode> pages = new ArrayList<>();
+    private static List<LockHistory> pages(ApiClient client, String address, int limit) throws InterruptedException {
+        List<LockHistory> pages = new ArrayList<>();
         String cursor = "";
         for (int left = limit; left > 0; left -= PAGE_MAX) {
-            JsonNode page = client.get(address + "&limit=" + Math.min(left, PAGE_MAX) + cursor);
+            LockHistory page = client.get(address + "&limit=" + Math.min(left, PAGE_MAX) + cursor, LockHistory.class);
             pages.add(page);
-            if (!page.has("next")) {
+            if (page.next() == null) {
                 break;
             }
-            cursor = "&before=" + KeyName.encode(page.path("next").asText());
+            cursor = "&before=" + KeyName.encode(page.next());
         }
         return pages;
     }
 
     /** Adds the pages of one server. */
-    void add(List<JsonNode> pages) {
-        List<JsonNode> own = pages.stream()
-                .flatMap(page -> page.path("gaps").valueStream())
-                .distinct()
-                .toList();
+    void add(List<LockHistory> pages) {
+        List<Gap> own =
+                pages.stream().flatMap(page -> page.gaps().stream()).distinct().toList();
         gaps = servers.isEmpty() ? own : intersection(gaps, own);
-        for (JsonNode page : pages) {
-            page.path("servers").forEach(id -> servers.add(id.asInt()));
-            page.path("holds").forEach(hold -> holds.merge(hold, (ObjectNode) hold, MergedLockHistory::combine));
-            nowMs = page.path("nowMs").asLong();
+        for (LockHistory page : pages) {
+            servers.addAll(page.servers());
+            page.holds().forEach(hold -> holds.merge(hold, hold, MergedLockHistory::combine));
+            nowMs = page.nowMs();
         }
-        more |= pages.getLast().has("next");
+        more |= pages.getLast().next() != null;
     }
 
     private boolean isComplete() {
-        return gaps.isEmpty() && holds.values().stream().allMatch(hold -> hold.hasNonNull("durationMs"));
+        return gaps.isEmpty() && holds.values().stream().allMatch(hold -> hold.durationMs() != null);
     }
 
-    private static List<JsonNode> intersection(List<JsonNode> first, List<JsonNode> second) {
-        Set<JsonNode> common = new LinkedHashSet<>();
-        for (JsonNode a : first) {
-            for (JsonNode b : second) {
-                long fromMs =
-                        Math.max(a.path("fromMs").asLong(), b.path("fromMs").asLong());
-                long toMs = Math.min(a.path("toMs").asLong(), b.path("toMs").asLong());
+    private static List<Gap> intersection(List<Gap> first, List<Gap> second) {
+        Set<Gap> common = new LinkedHashSet<>();
+        for (Gap a : first) {
+            for (Gap b : second) {
+                long fromMs = Math.max(a.fromMs(), b.fromMs());
+                long toMs = Math.min(a.toMs(), b.toMs());
                 if (fromMs <= toMs) {
-                    common.add(((ObjectNode) a).deepCopy().put("fromMs", fromMs).put("toMs", toMs));
+                    common.add(new Gap(fromMs, toMs, a.reason(), a.text()));
                 }
             }
         }
@@ -108,32 +119,41 @@ final class MergedLockHistory {
     }
 
     /** One server may have observed only the grant, and the other only the end. */
-    private static ObjectNode combine(ObjectNode earlier, ObjectNode later) {
-        boolean laterKnowsEnd = !later.path("outcome").asText().equals("UNKNOWN");
-        ObjectNode result = laterKnowsEnd ? later : earlier;
-        ObjectNode other = laterKnowsEnd ? earlier : later;
-        if (!result.hasNonNull("startMs") && other.hasNonNull("startMs")) {
-            for (String field : List.of("owner", "startMs", "waitMs", "durationMs")) {
-                result.set(field, other.get(field));
-            }
-            if (result.hasNonNull("endMs") && !result.path("outcome").asText().equals("UNKNOWN")) {
-                result.put(
-                        "durationMs",
-                        Math.max(
-                                0,
-                                result.path("endMs").asLong()
-                                        - result.path("startMs").asLong()));
-            }
+    private static RecordedHold combine(RecordedHold earlier, RecordedHold later) {
+        boolean laterKnowsEnd = !later.outcome().equals("UNKNOWN");
+        RecordedHold end = laterKnowsEnd ? later : earlier;
+        RecordedHold start = laterKnowsEnd ? earlier : later;
+        if (end.startMs() != null || start.startMs() == null) {
+            return end;
         }
-        return result;
+        Long durationMs = start.durationMs();
+        if (end.endMs() != null && !end.outcome().equals("UNKNOWN")) {
+            durationMs = Math.max(0, end.endMs() - start.startMs());
+        }
+        return new RecordedHold(
+                end.path(),
+                end.name(),
+                end.kind(),
+                end.mode(),
+                start.owner(),
+                end.session(),
+                end.token(),
+                end.requestedMs(),
+                start.startMs(),
+                start.waitMs(),
+                end.endMs(),
+                durationMs,
+                end.outcome(),
+                end.lost());
     }
 
-    JsonNode json() {
-        ObjectNode json = ApiClient.object();
-        servers.forEach(json.putArray("servers")::add);
-        json.put("nowMs", nowMs).put("more", more || holds.size() > limit);
-        holds.values().stream().limit(limit).forEach(json.putArray("holds")::add);
-        json.putArray("gaps").addAll(gaps);
-        return json;
+    Result result() {
+        return new Result(
+                List.copyOf(servers),
+                nowMs,
+                more || holds.size() > limit,
+                holds.values().stream().limit(limit).toList(),
+                gaps,
+                null);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats rows in aligned columns. Cells are measured as {@link CommandOutput} prints them. */
@@ -80,6 +81,16 @@ public final class Table {
     /** Returns the field of each element of a list. */
     public static List<String> texts(JsonNode list, String field) {
         return list.valueStream().map(each -> each.path(field).asText()).toList();
+    }
+
+    /** Removes a column, after all rows were added. */
+    public Table without(String title) {
+        int column = rows.getFirst().indexOf(title);
+        rows.replaceAll(row -> IntStream.range(0, row.size())
+                .filter(i -> i != column)
+                .mapToObj(row::get)
+                .toList());
+        return this;
     }
 
     /** Lists the first few names, for messages. */

@@ -7,13 +7,16 @@ import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
-import io.latchkey.cli.support.Table;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.api.locks.LockHistory;
+import io.latchkey.server.api.locks.LockHistory.Gap;
+import io.latchkey.server.api.locks.RecordedHold;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,18 +66,37 @@ class LockHistoryCommandTest {
     }
 
     @Test
-    void servers_fill_each_others_gaps() throws Exception {
+    void servers_fill_each_others_gaps() {
         MergedLockHistory merged = new MergedLockHistory(10);
-        merged.add(List.of(Json.parse("""
-                {"servers": [1], "gaps": [{"fromMs": 20, "toMs": 90}], "holds": [
-                  {"token": "9", "startMs": 10, "endMs": 90, "outcome": "UNKNOWN"}]}""")));
-        merged.add(List.of(Json.parse("""
-                {"servers": [2], "gaps": [{"fromMs": 0, "toMs": 25}], "holds": [
-                  {"token": "10", "startMs": 50, "endMs": 55, "durationMs": 5, "outcome": "RELEASED"},
-                  {"token": "9", "startMs": null, "endMs": 50, "outcome": "FORCED"}]}""")));
-        JsonNode history = merged.json();
-        assertThat(Table.texts(history.path("holds"), "outcome")).containsExactly("RELEASED", "FORCED");
-        assertThat(Table.texts(history.path("holds"), "durationMs")).containsExactly("5", "40");
-        assertThat(history.path("gaps")).hasToString("[{\"fromMs\":20,\"toMs\":25}]");
+        merged.add(page(1, 20, 90, hold("9", 10L, 90, null, "UNKNOWN")));
+        merged.add(page(2, 0, 25, hold("10", 50L, 55, 5L, "RELEASED"), hold("9", null, 50, null, "FORCED")));
+
+        assertThat(merged.result().holds())
+                .containsExactly(hold("10", 50L, 55, 5L, "RELEASED"), hold("9", 10L, 50, 40L, "FORCED"));
+        assertThat(merged.result().gaps()).containsExactly(new Gap(20, 25, "", ""));
+    }
+
+    private static List<LockHistory> page(int server, long gapFromMs, long gapToMs, RecordedHold... holds) {
+        return List.of(new LockHistory(
+                List.of(server), 100, List.of(holds), List.of(new Gap(gapFromMs, gapToMs, "", "")), null));
+    }
+
+    private static RecordedHold hold(
+            String token, @Nullable Long startMs, long endMs, @Nullable Long durationMs, String outcome) {
+        return new RecordedHold(
+                "/locks/a",
+                "a",
+                "LOCK",
+                "MUTEX",
+                "",
+                "0x1",
+                token,
+                0,
+                startMs,
+                null,
+                endMs,
+                durationMs,
+                outcome,
+                false);
     }
 }

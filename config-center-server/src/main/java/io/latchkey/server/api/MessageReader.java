@@ -3,6 +3,7 @@ package io.latchkey.server.api;
 import io.latchkey.server.api.MessageType.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -140,7 +141,7 @@ public final class MessageReader {
             if (number >= min && number <= max) {
                 return number;
             }
-        } else if (min == typeMin && max == typeMax) {
+        } else if (!(json instanceof BigInteger) && min == typeMin && max == typeMax) {
             throw invalid("must be an integer");
         }
         throw invalid("must be a number from " + min + " to " + max);

@@ -7,10 +7,14 @@ import static io.vertx.core.http.HttpMethod.PUT;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.locks.Lease;
+import io.latchkey.server.api.locks.Lease.LeasedLock;
+import io.latchkey.server.api.locks.LeaseRequest;
+import io.latchkey.server.api.locks.NamedPlace;
+import io.latchkey.server.api.locks.NewLease;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -28,19 +32,15 @@ import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, renew, show and end leases. */
 public record LeaseRoutes(HttpLoopContext loop) {
     private static final String LEASES = "/api/v1/leases";
     private static final String LEASE = LEASES + "/{lease}";
-    private static final Set<String> FIELDS = Set.of("ttlMs");
     private static final String CANCEL_MIN_HOLD = "Latchkey-Cancel-Min-Hold";
 
     private static final int LOCKS_MAX = 1_000;
@@ -62,9 +62,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
     }
 
     private void open(ApiRequest request) {
-        JsonObject body = BodyFields.of(request, FIELDS);
+        int ttlMs = request.smallBody(LeaseRequest.class).ttlMs();
         LeaseService leases = loop.dependencies().leases();
-        int ttlMs = BodyFields.number(body, "ttlMs", leases.ttlMsMin(), leases.ttlMsMax(), 0);
+        ProblemException.requireRange("ttlMs", ttlMs, leases.ttlMsMin(), leases.ttlMsMax());
         loop.requireServing();
         request.respond(open(new LeaseSessions(loop, request.caller()), ttlMs, 1));
     }
@@ -81,14 +81,8 @@ public record LeaseRoutes(HttpLoopContext loop) {
                         ? open(sessions, ttlMs, tries + 1)
                         : Future.failedFuture(new IllegalStateException("cannot open a session: " + failed.why()));
             }
-            JsonObject json = new JsonObject()
-                    .put("lease", lease.encode())
-                    .put("session", ApiJson.session(lease.sessionId()))
-                    .put("ttlMs", ttlMs);
-            String pause = LockPauseRule.warning(committed.tree());
-            if (pause != null) {
-                json.put("warning", pause);
-            }
+            NewLease opened = new NewLease(
+                    lease.encode(), ApiJson.session(lease.sessionId()), ttlMs, LockPauseRule.warning(committed.tree()));
             return sessions.bind(sessions.sessionIn(lease, committed.tree())).compose(bound -> {
                 if (!bound) {
                     // Otherwise the retries of a rejected client would use up the reserve for sessions.
@@ -98,7 +92,7 @@ public record LeaseRoutes(HttpLoopContext loop) {
                 loop.cluster()
                         .renewals()
                         .renewed(lease.sessionId(), sessions.caller().address(), ttlMs);
-                return Future.succeededFuture(new ApiResponse(201, Map.of(), json));
+                return Future.succeededFuture(new ApiResponse(201, Map.of(), opened));
             });
         });
     }
@@ -122,7 +116,7 @@ public record LeaseRoutes(HttpLoopContext loop) {
                 if (!renewed) {
                     throw ProblemException.leaseGone();
                 }
-                return leaseJson(sessions, lease, loop.view().tree());
+                return describe(sessions, lease, loop.view().tree());
             });
         }));
     }
@@ -159,24 +153,20 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private void show(ApiRequest request) {
         LeaseCredentials lease = request.lease();
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
-        request.respond(sessions.find(lease)
-                .compose(found -> loop.tree(request))
-                .map(tree -> leaseJson(sessions, lease, tree)));
+        request.respond(
+                sessions.find(lease).compose(found -> loop.tree(request)).map(tree -> describe(sessions, lease, tree)));
     }
 
-    private ApiResponse leaseJson(LeaseSessions sessions, LeaseCredentials lease, DataTree tree) {
+    private ApiResponse describe(LeaseSessions sessions, LeaseCredentials lease, DataTree tree) {
         loop.reads().beforeExpose(tree.zxid());
         Session session = sessions.sessionIn(lease, tree);
-        return ApiResponse.ok(new JsonObject()
-                .put("session", ApiJson.session(session.id()))
-                .put("ttlMs", session.timeoutMs())
-                .put("locks", locks(tree, session)));
+        return ApiResponse.ok(new Lease(ApiJson.session(session.id()), session.timeoutMs(), locks(tree, session)));
     }
 
     /** Lists held locks first, because a client treats a lock that is missing from the list as lost. */
-    private static JsonArray locks(DataTree tree, Session session) {
-        JsonArray locks = new JsonArray();
-        List<JsonObject> waiting = new ArrayList<>();
+    private static List<LeasedLock> locks(DataTree tree, Session session) {
+        List<LeasedLock> locks = new ArrayList<>();
+        List<LeasedLock> waiting = new ArrayList<>();
         for (String path : tree.ephemerals(session.id())) {
             if (locks.size() == LOCKS_MAX) {
                 break;
@@ -186,20 +176,20 @@ public record LeaseRoutes(HttpLoopContext loop) {
                 continue;
             }
             if (tree.queue(ZPath.parent(path)).isGranted(ZPath.name(path))) {
-                locks.add(lock(path, node).put("granted", true));
+                locks.add(new LeasedLock(place(path, node), true));
             } else if (waiting.size() < LOCKS_MAX) {
-                waiting.add(lock(path, node).put("granted", false));
+                waiting.add(new LeasedLock(place(path, node), false));
             }
         }
         waiting.stream().limit(LOCKS_MAX - locks.size()).forEach(locks::add);
         return locks;
     }
 
-    /** Returns the JSON form of a queue entry and its lock. */
-    static JsonObject lock(String entryPath, ZNode node) {
+    static NamedPlace place(String entryPath, ZNode node) {
         String queue = ZPath.parent(entryPath);
-        return LockViewRoutes.entry(LockInspector.entry(ZPath.name(entryPath), node))
-                .put("path", queue)
-                .put("name", LockInspector.name(queue));
+        return new NamedPlace(
+                LockViewRoutes.place(LockInspector.entry(ZPath.name(entryPath), node)),
+                queue,
+                LockInspector.name(queue));
     }
 }

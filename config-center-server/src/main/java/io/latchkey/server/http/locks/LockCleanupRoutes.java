@@ -2,10 +2,11 @@ package io.latchkey.server.http.locks;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.locks.ClearLocksRequest;
+import io.latchkey.server.api.locks.ClearLocksResponse;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -20,10 +21,8 @@ import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
 /** The endpoint that ends the minimum holds under a prefix. */
 public record LockCleanupRoutes(HttpLoopContext loop) {
     private static final Logger log = LoggerFactory.getLogger(LockCleanupRoutes.class);
-    private static final Set<String> FIELDS = Set.of("prefix", "reason", "withData");
     private static final int PREFIX_MAX = 600;
 
     /** Keeps a request well within the timeouts of clients. */
@@ -47,9 +45,9 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
     }
 
     private void clear(ApiRequest request) {
-        JsonObject body = request.json(FIELDS);
-        String prefix = BodyFields.text(body, "prefix").replaceFirst("/$", "");
-        String reason = ForcedReleaseRoutes.reason(BodyFields.text(body, "reason"));
+        ClearLocksRequest body = request.body(ClearLocksRequest.class);
+        String prefix = body.prefix().replaceFirst("/$", "");
+        String reason = ForcedReleaseRoutes.reason(body.reason());
         String pattern = "/locks/" + prefix;
         if (prefix.length() > PREFIX_MAX || ZPath.problem(pattern) != null) {
             throw ProblemException.badRequest(
@@ -63,7 +61,7 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
         LockPrefixCleanup cleanup = new LockPrefixCleanup(
                 path,
                 partial ? pattern.substring(path.length() + 1, pattern.length() - 1) : "",
-                BodyFields.isTrue(body, "withData"),
+                body.withData(),
                 tree.zxid(),
                 loop.wallClockMs());
         request.respond(new Run(loop, request, cleanup, prefix, reason).next(tree));
@@ -101,8 +99,7 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
                                     "the locks under '" + prefix
                                             + "' change too often; nothing was changed. Stop their application, or use a longer prefix");
                         }
-                        return Future.succeededFuture(
-                                ApiResponse.ok(JsonObject.of("minHolds", minHolds, "znodes", znodes, "more", more)));
+                        return Future.succeededFuture(ApiResponse.ok(new ClearLocksResponse(minHolds, znodes, more)));
                     });
         }
 

@@ -2,12 +2,14 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.locks.LocksEvent;
 import io.latchkey.server.http.config.EventFrames;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -18,7 +20,6 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,14 +105,17 @@ public final class LockEventRoutes {
     }
 
     private static Buffer frame(long changes) {
-        return Buffer.buffer("event: locks\ndata: {\"changes\":" + changes + "}\n\n");
+        return frame("locks", new LocksEvent(changes));
     }
 
     private Buffer frame(AuthenticatedCaller caller, DeadlockSnapshot state) {
         AuthenticatedCaller now = caller.with(loop.policy(loop.view().tree()));
-        JsonObject data = LockViewRoutes.deadlocks(state.visibleTo(now::canRead));
-        return Buffer.buffer("event: deadlocks\ndata: ")
-                .appendBuffer(data.toBuffer())
+        return frame("deadlocks", LockViewRoutes.deadlocks(state.visibleTo(now::canRead)));
+    }
+
+    private static Buffer frame(String type, Record data) {
+        return Buffer.buffer("event: " + type + "\ndata: ")
+                .appendBuffer(JsonEncoder.encode(data))
                 .appendString("\n\n");
     }
 }

@@ -1,5 +1,7 @@
 package io.latchkey.server.http.locks;
 
+import io.latchkey.server.api.locks.LockHistory;
+import io.latchkey.server.api.locks.RecordedHold;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -19,8 +21,6 @@ import io.latchkey.server.lock.history.HoldSearch;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,13 +61,13 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
             List<HistoryGap> gaps = isUnsupported(tree, query.path())
                     ? List.of(new HistoryGap(0, nowMs, HistoryGap.Reason.UNSUPPORTED_RECIPE))
                     : page.gaps();
-            JsonObject json = new JsonObject()
-                    .put("servers", JsonArray.of(server))
-                    .put("nowMs", nowMs)
-                    .put("holds", ApiJson.array(page.holds(), hold -> hold(hold, nowMs)))
-                    .put("gaps", ApiJson.array(gaps, LockHistoryRoutes::gap));
             HoldQuery.Cursor next = page.next();
-            return ApiResponse.ok(next == null ? json : json.put("next", Long.toHexString(next.token()) + next.path()));
+            return ApiResponse.ok(new LockHistory(
+                    List.of(server),
+                    nowMs,
+                    ApiJson.list(page.holds(), hold -> hold(hold, nowMs)),
+                    ApiJson.list(gaps, LockHistoryRoutes::gap),
+                    next == null ? null : Long.toHexString(next.token()) + next.path()));
         });
     }
 
@@ -116,32 +116,29 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
                         || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
     }
 
-    private static JsonObject hold(Hold hold, long nowMs) {
+    private static RecordedHold hold(Hold hold, long nowMs) {
         boolean started = hold.startMs() != Hold.UNOBSERVED;
         boolean open = hold.outcome() == Hold.Outcome.HELD;
         boolean timed = started && hold.outcome() != Hold.Outcome.UNKNOWN;
-        return new JsonObject()
-                .put("path", hold.path())
-                .put("name", LockInspector.name(hold.path()))
-                .put("kind", LockInspector.kind(hold.path()).name())
-                .put("mode", hold.mode().name())
-                .put("owner", hold.owner())
-                .put("session", ApiJson.session(hold.session()))
-                .put("token", ApiJson.zxid(hold.token()))
-                .put("requestedMs", hold.requestedMs())
-                .put("startMs", started ? hold.startMs() : null)
-                .put("waitMs", started ? Math.max(0, hold.startMs() - hold.requestedMs()) : null)
-                .put("endMs", open ? null : hold.endMs())
-                .put("durationMs", timed ? Math.max(0, (open ? nowMs : hold.endMs()) - hold.startMs()) : null)
-                .put("outcome", hold.outcome().name())
-                .put("lost", hold.outcome().isLoss());
+        return new RecordedHold(
+                hold.path(),
+                LockInspector.name(hold.path()),
+                LockInspector.kind(hold.path()).name(),
+                hold.mode().name(),
+                hold.owner(),
+                ApiJson.session(hold.session()),
+                ApiJson.zxid(hold.token()),
+                hold.requestedMs(),
+                started ? hold.startMs() : null,
+                started ? Math.max(0, hold.startMs() - hold.requestedMs()) : null,
+                open ? null : hold.endMs(),
+                timed ? Math.max(0, (open ? nowMs : hold.endMs()) - hold.startMs()) : null,
+                hold.outcome().name(),
+                hold.outcome().isLoss());
     }
 
-    private static JsonObject gap(HistoryGap gap) {
-        return new JsonObject()
-                .put("fromMs", gap.fromMs())
-                .put("toMs", gap.toMs())
-                .put("reason", gap.reason().name())
-                .put("text", gap.reason().text());
+    private static LockHistory.Gap gap(HistoryGap gap) {
+        return new LockHistory.Gap(
+                gap.fromMs(), gap.toMs(), gap.reason().name(), gap.reason().text());
     }
 }

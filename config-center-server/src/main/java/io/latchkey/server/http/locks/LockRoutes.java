@@ -4,10 +4,12 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.FencingTokenText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.locks.AcquireRequest;
+import io.latchkey.server.api.locks.UnlockRequest;
+import io.latchkey.server.api.locks.UnlockResponse;
 import io.latchkey.server.http.support.AclOverride;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -21,16 +23,13 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that acquire and release locks, or campaign and resign in elections, on behalf of a lease. */
 public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
-    private static final Set<String> RELEASE_FIELDS = Set.of("lease", "token");
     /** The longest wait leaves one of this many parts of the connection's idle timeout. */
     private static final int WAIT_SHARE = 3;
 
@@ -48,11 +47,11 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
 
     private void acquire(ApiRequest request) {
         String name = request.queue(kind.parameter);
-        JsonObject body = BodyFields.of(request, LockParameters.FIELDS);
+        AcquireRequest body = request.smallBody(AcquireRequest.class);
         int idleMs = loop.config().limits().idleTimeoutMs();
         boolean managed = request.isHeaderTrue(LockParameters.MANAGED_LEASE);
         LockParameters wanted = LockParameters.of(kind, name, body, managed, idleMs - idleMs / WAIT_SHARE);
-        LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
+        LeaseCredentials lease = ApiRequest.lease(body.lease());
         loop.requireServing();
         if (!request.caller().acls().mayCreateUnder(kind.path(name))) {
             throw ProblemException.notAllowed(
@@ -95,9 +94,9 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     /** Requires no lock permission, because a lease must be able to give up what it holds. */
     private void release(ApiRequest request) {
         String name = request.queue(kind.parameter);
-        JsonObject body = BodyFields.of(request, RELEASE_FIELDS);
-        LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
-        long token = positiveToken(BodyFields.text(body, "token"));
+        UnlockRequest body = request.smallBody(UnlockRequest.class);
+        LeaseCredentials lease = ApiRequest.lease(body.lease());
+        long token = positiveToken(body.token());
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
         boolean seesOthers =
                 request.caller().isAllowed(Action.LOCK, kind.need().target().apply(request));
@@ -105,7 +104,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 .compose(session -> release(sessions, session, kind.path(name), token, seesOthers)));
     }
 
-    /** Returns the fencing token in the request body. */
+    /** Parses the fencing token of a request body. */
     static long positiveToken(String text) {
         long token = token(text);
         if (token == 0) {
@@ -156,7 +155,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     private static ApiResponse released(boolean now) {
-        return ApiResponse.ok(new JsonObject().put("released", now));
+        return ApiResponse.ok(new UnlockResponse(now));
     }
 
     /** Returns the lease's entry with this fencing token in the queue. */

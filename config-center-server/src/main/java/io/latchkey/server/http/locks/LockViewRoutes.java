@@ -3,6 +3,11 @@ package io.latchkey.server.http.locks;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.locks.DeadlockList;
+import io.latchkey.server.api.locks.DeadlocksEvent;
+import io.latchkey.server.api.locks.LockList;
+import io.latchkey.server.api.locks.LockList.Layout;
+import io.latchkey.server.api.locks.LockPlace;
 import io.latchkey.server.common.Cursor;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -24,8 +29,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.MinHold;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints that show the holders and waiters of locks. */
 public record LockViewRoutes(HttpLoopContext loop) {
     private static final String PATH = "path";
-    private static final String LAYOUT = "layout";
     private static final String ORDER = "order";
     private static final String LIMIT = "limit";
     private static final String PLACES = "places";
@@ -89,8 +92,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
     }
 
     private void deadlocks(ApiRequest request) {
-        request.respond(ApiResponse.ok(deadlocks(loop.locks().deadlocks().visibleTo(request.caller()::canRead))
-                .put("nowMs", loop.wallClockMs())));
+        DeadlockSnapshot visible = loop.locks().deadlocks().visibleTo(request.caller()::canRead);
+        request.respond(ApiResponse.ok(new DeadlockList(deadlocks(visible), loop.wallClockMs())));
     }
 
     private static SortOrder order(ApiRequest request) {
@@ -105,7 +108,7 @@ public record LockViewRoutes(HttpLoopContext loop) {
         throw ProblemException.badRequest("order must be name, waiting or held, but is '" + order + "'");
     }
 
-    private JsonObject all(
+    private LockList all(
             AuthenticatedCaller caller,
             DataTree tree,
             SortOrder order,
@@ -123,100 +126,96 @@ public record LockViewRoutes(HttpLoopContext loop) {
                         && caller.isAllowed(Action.READ, Resource.path(path)),
                 (entry, node) -> Objects.requireNonNullElse(
                         loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
-        JsonObject json = respond(tree, found.queues(), found.total(), found.complete());
-        return found.next() == null ? json : json.put("next", found.next().toString());
+        return describe(tree, found, null);
     }
 
-    /** Returns the lock or election at a path, and the layout, which distinguishes a free lock from an unknown recipe. */
-    private JsonObject singleLock(DataTree tree, String path, int entriesMax) {
+    /** Returns the lock or election at a path. */
+    private LockList singleLock(DataTree tree, String path, int entriesMax) {
         List<LockQueue> found = LockInspector.allAt(tree, path, entriesMax);
-        String layout;
+        Layout layout;
         if (found.isEmpty()) {
-            layout = LockInspector.hasUnknownLayout(tree, path) ? "UNKNOWN" : "EMPTY";
+            layout = LockInspector.hasUnknownLayout(tree, path) ? Layout.UNKNOWN : Layout.EMPTY;
         } else {
             boolean onlyLatches = found.getFirst().kind() == QueueType.ELECTION
                     && tree.queue(path).size() == 0;
-            layout = onlyLatches ? "LEADER_LATCH" : "QUEUE";
+            layout = onlyLatches ? Layout.LEADER_LATCH : Layout.QUEUE;
         }
-        return respond(tree, found, found.size(), true).put(LAYOUT, layout);
+        return describe(tree, new LockInspector.QueueListing(found, found.size(), true, null), layout);
     }
 
-    private JsonObject respond(DataTree tree, List<LockQueue> queues, int total, boolean complete) {
-        JsonArray array = ApiJson.array(queues, queue -> lock(tree, queue));
+    private LockList describe(DataTree tree, LockInspector.QueueListing found, @Nullable Layout layout) {
         DeadlockSnapshot deadlocks = loop.locks().deadlocks();
-        return new JsonObject()
-                .put("total", total)
-                .put("complete", complete)
-                .put("nowMs", loop.wallClockMs())
-                .put("knownSinceMs", loop.locks().knownSinceMs())
-                .put("deadlocks", deadlocks.now().size())
-                .put("certainDeadlocks", deadlocks.certain())
-                .put("locks", array);
+        return new LockList(
+                found.total(),
+                found.complete(),
+                loop.wallClockMs(),
+                loop.locks().knownSinceMs(),
+                deadlocks.now().size(),
+                deadlocks.certain(),
+                ApiJson.list(found.queues(), queue -> lock(tree, queue)),
+                layout,
+                Objects.toString(found.next(), null));
     }
 
-    private JsonObject lock(DataTree tree, LockQueue queue) {
+    private LockList.Lock lock(DataTree tree, LockQueue queue) {
         SemaphoreLayout semaphore = queue.kind() == QueueType.SEMAPHORE ? SemaphoreLayout.at(tree, queue.path()) : null;
         String parent = semaphore == null ? queue.path() : semaphore.permits();
-        return new JsonObject()
-                .put("path", queue.path())
-                .put("name", queue.name())
-                .put("kind", queue.kind().name())
-                .put("held", queue.held())
-                .put("holders", ApiJson.array(queue.holders(), holder -> holder(parent, holder)))
-                .put("waiting", queue.waiting())
-                .put("queue", ApiJson.array(queue.queue(), entry -> entry(entry)));
+        return new LockList.Lock(
+                queue.path(),
+                queue.name(),
+                queue.kind().name(),
+                queue.held(),
+                ApiJson.list(queue.holders(), holder -> holder(parent, holder)),
+                queue.waiting(),
+                ApiJson.list(queue.queue(), LockViewRoutes::place));
     }
 
-    private JsonObject holder(String parent, LockQueueEntry holder) {
+    private LockList.Holder holder(String parent, LockQueueEntry holder) {
         String path = ZPath.child(parent, holder.name());
-        return entry(holder).put("heldSinceMs", loop.locks().grantedMs(path, holder.token(), holder.sinceMs()));
+        return new LockList.Holder(place(holder), loop.locks().grantedMs(path, holder.token(), holder.sinceMs()));
     }
 
-    static JsonObject entry(LockQueueEntry entry) {
-        JsonObject json = withEntry(new JsonObject(), entry.name(), entry.session())
-                .put("mode", entry.mode().name())
-                .put("session", ApiJson.session(entry.session()))
-                .put("token", ApiJson.zxid(entry.token()))
-                .put("sinceMs", entry.sinceMs())
-                .put("owner", entry.owner());
+    static LockPlace place(LockQueueEntry entry) {
         MinHold minHold = entry.minHold();
-        return minHold == null ? json : json.put("minHoldUntilMs", minHold.untilMs());
+        return new LockPlace(
+                entry.name(),
+                LockQueueEntry.closesSession(entry.name(), entry.session()),
+                entry.mode().name(),
+                ApiJson.session(entry.session()),
+                ApiJson.zxid(entry.token()),
+                entry.sinceMs(),
+                entry.owner(),
+                minHold == null ? null : minHold.untilMs());
     }
 
-    private static JsonObject withEntry(JsonObject json, String name, long session) {
-        json.put("entry", name);
-        return LockQueueEntry.closesSession(name, session) ? json.put("closesSession", true) : json;
+    static DeadlocksEvent deadlocks(DeadlockSnapshot state) {
+        return new DeadlocksEvent(state.total(), ApiJson.list(state.now(), LockViewRoutes::cycle));
     }
 
-    static JsonObject deadlocks(DeadlockSnapshot state) {
-        JsonArray array = ApiJson.array(state.now(), deadlock -> deadlock(deadlock));
-        return new JsonObject().put("total", state.total()).put("deadlocks", array);
-    }
-
-    private static JsonObject deadlock(Deadlock deadlock) {
-        JsonArray cycle = new JsonArray();
-        int size = deadlock.waits().size();
-        for (int i = 0; i < size; i++) {
-            Deadlock.Wait wait = deadlock.waits().get(i);
-            Deadlock.Wait before = deadlock.waits().get((i + size - 1) % size);
-            cycle.add(new JsonObject()
-                    .put("session", ApiJson.session(wait.session()))
-                    .put("owner", wait.owner())
-                    .put("holds", lock(before.lock(), before.before()).put("held", before.held()))
-                    .put("waitsFor", withEntry(lock(wait.lock(), wait.token()), wait.entry(), wait.session()))
-                    .put("sinceMs", wait.sinceMs()));
+    private static DeadlocksEvent.Cycle cycle(Deadlock deadlock) {
+        List<DeadlocksEvent.Link> links = new ArrayList<>();
+        Deadlock.Wait before = deadlock.waits().getLast();
+        for (Deadlock.Wait wait : deadlock.waits()) {
+            links.add(new DeadlocksEvent.Link(
+                    ApiJson.session(wait.session()), wait.owner(), blocking(before), awaited(wait), wait.sinceMs()));
+            before = wait;
         }
-        return new JsonObject()
-                .put("sinceMs", deadlock.sinceMs())
-                .put("certain", deadlock.certain())
-                .put("text", deadlock.describe())
-                .put("cycle", cycle);
+        return new DeadlocksEvent.Cycle(deadlock.sinceMs(), deadlock.certain(), deadlock.describe(), links);
     }
 
-    private static JsonObject lock(String path, long token) {
-        return new JsonObject()
-                .put("path", path)
-                .put("name", LockInspector.name(path))
-                .put("token", ApiJson.zxid(token));
+    /** Returns the entry that is ahead of the waiter. */
+    private static DeadlocksEvent.Lock blocking(Deadlock.Wait wait) {
+        return new DeadlocksEvent.Lock(
+                wait.lock(), LockInspector.name(wait.lock()), ApiJson.zxid(wait.before()), null, false, wait.held());
+    }
+
+    private static DeadlocksEvent.Lock awaited(Deadlock.Wait wait) {
+        return new DeadlocksEvent.Lock(
+                wait.lock(),
+                LockInspector.name(wait.lock()),
+                ApiJson.zxid(wait.token()),
+                wait.entry(),
+                LockQueueEntry.closesSession(wait.entry(), wait.session()),
+                null);
     }
 }

@@ -5,6 +5,7 @@ import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.locks.LockHold;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -29,7 +30,6 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -426,7 +426,7 @@ public final class PendingLockRequest {
         if (tree.session(session.id()) == null || sessions.isRevoked(session, tree)) {
             respond(Future.failedFuture(ProblemException.leaseGone()));
         } else if (node != null) {
-            JsonObject hold = LeaseRoutes.lock(entry.path(), node).put("ttlMs", session.timeoutMs());
+            LockHold hold = new LockHold(LeaseRoutes.place(entry.path(), node), session.timeoutMs());
             respond(Future.succeededFuture(ApiResponse.ok(hold)));
         } else {
             respond(Future.failedFuture(removed()));
@@ -545,7 +545,7 @@ public final class PendingLockRequest {
                 : "; this request has left the queue. Retry, or increase waitMs";
         return ProblemException.lockHeld(
                 holderText + advice,
-                holder == null ? null : LockViewRoutes.entry(holder),
+                holder == null ? null : LockViewRoutes.place(holder),
                 queue == null ? 0 : queue.waiting());
     }
 }

@@ -25,6 +25,8 @@ public final class JsonBody {
     private static final int STRING_LENGTH_MAX = 1_400_000;
 
     private static final int DEPTH_MAX = 1_000;
+    private static final int NUMBER_LENGTH_MAX = 1_000;
+    private static final int NAME_LENGTH_MAX = 50_000;
 
     /** The fixed cost of a request covers what a body of this length can expand to. */
     private static final int UNMEASURED_BYTES = 512;
@@ -41,6 +43,9 @@ public final class JsonBody {
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(STRING_LENGTH_MAX)
+                    // Jackson's exception does not identify its limit, so checkToken applies the lower ones.
+                    .maxNumberLength(STRING_LENGTH_MAX)
+                    .maxNameLength(STRING_LENGTH_MAX)
                     .maxNestingDepth(DEPTH_MAX + 1)
                     .build())
             .build();
@@ -50,7 +55,7 @@ public final class JsonBody {
     /**
      * Returns the heap that the parsed values need in addition to their text, without building them.
      *
-     * @throws ProblemException if the JSON has too many values or levels
+     * @throws ProblemException if the JSON has too many values or levels, or a token that is too long
      */
     public static long parsedBytes(Buffer json) {
         if (json.length() <= UNMEASURED_BYTES) {
@@ -63,15 +68,32 @@ public final class JsonBody {
                 if (values > VALUES_MAX) {
                     throw ProblemException.tooLarge("the body must not contain more than " + VALUES_MAX
                             + " JSON values, counting each object twice; split it into several requests");
-                } else if (parser.getParsingContext().getNestingDepth() > DEPTH_MAX) {
-                    throw ProblemException.badRequest(
-                            "the body must not be nested more than " + DEPTH_MAX + " levels deep");
                 }
+                checkToken(parser, token);
             }
             return values * ExpansionBudget.ENTRY_BYTES;
+        } catch (StreamConstraintsException e) {
+            throw tokenTooLong();
         } catch (IOException e) {
             return values * ExpansionBudget.ENTRY_BYTES; // Parsing stops at the same place, and reports the error.
         }
+    }
+
+    private static void checkToken(JsonParser parser, JsonToken token) throws IOException {
+        if (parser.getParsingContext().getNestingDepth() > DEPTH_MAX) {
+            throw ProblemException.badRequest("the body must not be nested more than " + DEPTH_MAX + " levels deep");
+        } else if (token.isNumeric() && parser.getTextLength() > NUMBER_LENGTH_MAX) {
+            throw ProblemException.badRequest(
+                    "a number in the body exceeds the limit of " + NUMBER_LENGTH_MAX + " characters");
+        } else if (token == JsonToken.FIELD_NAME && parser.getTextLength() > NAME_LENGTH_MAX) {
+            throw ProblemException.badRequest(
+                    "a field name in the body exceeds the limit of " + NAME_LENGTH_MAX + " characters");
+        }
+    }
+
+    private static ProblemException tokenTooLong() {
+        return ProblemException.tooLarge("a string or number in the body exceeds the limit of " + STRING_LENGTH_MAX
+                + " characters; a value must not exceed " + HttpLimits.DEFAULT.valueBytesMax() + " bytes");
     }
 
     /** @param json must have passed {@link #parsedBytes} */
@@ -84,10 +106,8 @@ public final class JsonBody {
             }
             throw ProblemException.badRequest(MALFORMED);
         } catch (DecodeException | IOException e) {
-            throw e.getCause() instanceof StreamConstraintsException limit
-                            && limit.getOriginalMessage().startsWith("String")
-                    ? ProblemException.tooLarge("a string in the body exceeds the limit of " + STRING_LENGTH_MAX
-                            + " characters; a value must not exceed " + HttpLimits.DEFAULT.valueBytesMax() + " bytes")
+            throw e.getCause() instanceof StreamConstraintsException
+                    ? tokenTooLong()
                     : ProblemException.badRequest(MALFORMED);
         }
     }

@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.api.InvalidMessageException;
+import io.latchkey.server.api.locks.LockPlace;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.ValidationIssue;
@@ -143,6 +144,13 @@ public final class ProblemException extends RuntimeException {
         return of(400, "bad-request", "Bad request", detail);
     }
 
+    /** Checks a field of a request whose bounds depend on settings. */
+    public static void requireRange(String field, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw badRequest("\"" + field + "\" must be a number from " + min + " to " + max);
+        }
+    }
+
     /** The client used {@code http://} instead of {@code https://}, or vice versa. */
     public static ProblemException wrongScheme(String detail) {
         return of(400, "other-scheme", "TLS mismatch", detail);
@@ -230,7 +238,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** @param holder the lock holder as shown in lock lists, or null if the lock was just released */
-    public static ProblemException lockHeld(String detail, @Nullable JsonObject holder, int waiting) {
+    public static ProblemException lockHeld(String detail, @Nullable LockPlace holder, int waiting) {
         Map<String, Object> more =
                 holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
         return new ProblemException(409, "held", "Lock is held", detail, more);

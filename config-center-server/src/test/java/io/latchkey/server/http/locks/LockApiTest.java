@@ -569,13 +569,13 @@ class LockApiTest {
         String lease = lease();
         Map<JsonObject, String> opens = Map.of(
                 new JsonObject(),
-                "from 300 to 40000",
+                "\"ttlMs\" is required",
                 new JsonObject().put("ttlMs", 299),
                 "from 300 to 40000",
                 new JsonObject().put("ttlMs", 40_001),
                 "from 300 to 40000",
                 new JsonObject().put("ttlMs", "x"),
-                "from 300 to 40000",
+                "\"ttlMs\" must be an integer",
                 new JsonObject().put("ttlMs", 1_000).put("ttl", 1),
                 "unknown field \"ttl\"");
         opens.forEach((body, message) -> assertBadRequest(server.post(LEASES, body), message));

@@ -37,6 +37,13 @@ class JsonBodyTest {
     void errors_name_the_limits() {
         assertThatThrownBy(() -> JsonBody.parsedBytes(Buffer.buffer("[".repeat(2_000))))
                 .hasMessageContaining("1000 levels");
+        assertThatThrownBy(() -> JsonBody.parsedBytes(Buffer.buffer("{\"a\": " + "1".repeat(1_001) + "}")))
+                .hasMessageContainingAll("a number", "1000 characters");
+        assertThatThrownBy(() -> JsonBody.parsedBytes(Buffer.buffer("{\"a\": 0." + "1".repeat(2_000_000) + "}")))
+                .hasMessageContainingAll("number", "1400000 characters");
+        assertThatThrownBy(() -> JsonBody.parsedBytes(
+                        JsonObject.of("a".repeat(50_001), 1).toBuffer()))
+                .hasMessageContainingAll("a field name", "50000 characters");
         assertThatThrownBy(() ->
                         JsonBody.parse(JsonObject.of("a", "x".repeat(2_000_000)).toBuffer()))
                 .hasMessageContaining("1400000 characters");

@@ -1,5 +1,6 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.server.api.locks.AcquireRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.lock.LeaseCredentials;
@@ -329,10 +330,8 @@ final class HttpWaiters implements Workload {
                                     endedMs = Math.min(endedMs, clock.nowMs());
                                     closed.complete();
                                 })));
-                JsonObject body = new JsonObject()
-                        .put("attempt", Long.toHexString(session))
-                        .put("waitMs", waitMs)
-                        .put("minHoldMs", minHoldMs);
+                AcquireRequest body =
+                        new AcquireRequest(lease.encode(), Long.toHexString(session), waitMs, false, "", minHoldMs);
                 port.lockRoutes()
                         .acquire(QUEUE, lease, body, managed, closed.future())
                         .onComplete(response -> {

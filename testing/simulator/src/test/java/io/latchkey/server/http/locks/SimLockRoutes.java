@@ -1,5 +1,6 @@
 package io.latchkey.server.http.locks;
 
+import io.latchkey.server.api.locks.AcquireRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpConfig;
@@ -20,7 +21,6 @@ import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.tree.Request;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -60,7 +60,7 @@ public final class SimLockRoutes {
      * @param closed completes on the event loop when the server notices a disconnect
      */
     public Future<ApiResponse> acquire(
-            String queue, LeaseCredentials lease, JsonObject body, boolean managed, Future<Void> closed) {
+            String queue, LeaseCredentials lease, AcquireRequest body, boolean managed, Future<Void> closed) {
         if (!sessions.loop().view().state().serving()) {
             return Future.failedFuture(ProblemException.notServing());
         }
