@@ -1,6 +1,5 @@
 // Handles the exit of the process.
 
-import processCluster from "node:cluster";
 import { constants } from "node:os";
 import { isMainThread, Worker } from "node:worker_threads";
 import { now, REQUEST_TIMEOUT, RESPONSE_GRACE } from "./concurrency.mjs";
@@ -28,11 +27,7 @@ const CLEAN_EXIT_CODES = [0, 130, 143]; // success, SIGINT and SIGTERM
 const TERMINATION_SIGNALS = process.pid === 1 ? [] : ["SIGINT", "SIGTERM"]; // PID 1 has no default action
 let uncaught = { time: -Infinity, failure: "" };
 let observing = false;
-let killedByPrimary = false;
 let releasedAtExit = [];
-
-/** Whether this is a cluster worker that is stopped by worker.disconnect() or worker.kill(). */
-export const isRecycled = () => killedByPrimary || Boolean(processCluster.worker?.exitedAfterDisconnect);
 
 const SEND_AND_NOTIFY = `
   const { requests, done } = require("node:worker_threads").workerData;
@@ -114,7 +109,6 @@ function onUncaught(error) {
  * @param {NodeJS.Signals} signal
  */
 function onTermination(signal) {
-  killedByPrimary = signal === "SIGTERM" && processCluster.isWorker && process.connected;
   process.off(signal, onTermination);
   if (process.listenerCount(signal)) setImmediate(listenForTermination).unref();
   else process.kill(process.pid, signal);

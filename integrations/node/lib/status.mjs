@@ -7,7 +7,7 @@ import { isGray, sameContent } from "./values.mjs";
 export const REJECTIONS_MAX = 100;
 const UNREAD_MAX = 20; // warnings per report
 const READS_MAX = 10_000; // beyond this many keys, a view remembers only the reads of keys that exist
-export const REMARK = 1 << 30; // inverting this bit of its version turns a rejection into a remark
+const REMARK = 1 << 30; // inverting this bit of its version turns a rejection into a remark
 const REASON_LENGTH_MAX = 200;
 
 const shorten = (reason) => [...reason].slice(0, REASON_LENGTH_MAX).join("") || "rejected";

@@ -13,10 +13,10 @@ import {
   stackFrames,
   UnavailableError,
 } from "./errors.mjs";
-import { exitFailure, isRecycled, trackSubscription, untrackSubscription } from "./lifecycle.mjs";
+import { exitFailure, trackSubscription, untrackSubscription } from "./lifecycle.mjs";
 import { OrderedListener } from "./listener.mjs";
 import { Snapshot } from "./snapshot.mjs";
-import { DeliveryStatus, REJECTIONS_MAX, REMARK } from "./status.mjs";
+import { DeliveryStatus, REJECTIONS_MAX } from "./status.mjs";
 import { Subscription } from "./subscription.mjs";
 import { decodeEntry, isGray, sameContent } from "./values.mjs";
 
@@ -289,12 +289,7 @@ export class View {
     const subscription = new Subscription(this.#context, this.#name.path, this.#name.key, (failure) => {
       this.#saveLastSnapshot();
       if (failure) this.#status.reportUnhealthy(`crashed: ${failure}`);
-      const rejected = this.#status.rejections();
-      const [key] = this.#received.keys();
-      if (key && !failure && isRecycled()) {
-        rejected.push({ key, version: REMARK, reason: "recycled: its pool replaces the worker" });
-      }
-      return rejected.slice(-REJECTIONS_MAX);
+      return this.#status.rejections().slice(-REJECTIONS_MAX);
     });
     trackSubscription(subscription);
     const { cluster } = this.#context;

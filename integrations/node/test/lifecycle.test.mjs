@@ -1,10 +1,5 @@
 // Tests how the exit of a process is reported.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { api, grayReports, LONG, runInstance, scenario, startGray } from "./support.mjs";
 
 scenario("a termination signal is a clean exit, also if a framework handles it", async ({ name, publish }) => {
@@ -20,32 +15,6 @@ scenario("a termination signal is a clean exit, also if a framework handles it",
   ]) {
     assert.equal(await runInstance(name, "stopped", code, signal), outcome, code);
     assert.deepEqual((await api("GET", `namespaces/${name}/delivery`)).clients, [], code);
-  }
-});
-
-scenario("only a cluster worker that its pool ends is recycled", async ({ name, publish, proxy }) => {
-  await publish("key", "1");
-  const directory = mkdtempSync(join(tmpdir(), "latchkey-"));
-  const file = join(directory, "pool.mjs");
-  try {
-    for (const [stop, recycled] of [["kill()", true], ["disconnect()", true], ["send('exit')", false]]) {
-      const requests = [];
-      const url = await proxy((request) => void requests.push(request));
-      const program = `
-        import cluster from "node:cluster";
-        import { Client } from "${new URL("../latchkey.mjs", import.meta.url)}";
-        if (cluster.isPrimary) {
-          const worker = cluster.fork().on("message", () => worker.${stop});
-        } else {
-          await new Client("${url}").view("${name}").ready(${LONG});
-          process.on("message", () => process.exit(0)).on("disconnect", () => process.exit(0)).send("ready");
-        }`;
-      writeFileSync(file, program);
-      await once(spawn(process.execPath, [file], { stdio: "ignore" }), "exit");
-      assert.equal(requests.find((each) => each.includes('"closed":true')).includes("recycled: "), recycled, stop);
-    }
-  } finally {
-    rmSync(directory, { recursive: true });
   }
 });
 

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import threading
 import time
-from typing import TYPE_CHECKING, Callable, NamedTuple, Optional
+from typing import Callable, NamedTuple, Optional
 from urllib.parse import urlencode
 
 from .arguments import _check_segments, _seconds
 from .concurrency import _T, _Cancelled, _cancelled_by, _never, _sleep
+from .connection import _Connection
 from .errors import LatchkeyError, LockTimeoutError, UnavailableError, _log, _raise_if_scope_is_missing
 from .lease import Lease, _acquire
 from .transport import _Request
-
-if TYPE_CHECKING:
-    from .client import Client
 
 _REJOIN_PAUSE = 1.0  # doubles with each failure in a row
 _REJOIN_PAUSE_MAX = 30.0
@@ -59,7 +57,7 @@ class _Rejoining:
 class Election:
     """A leader election. Candidates become the leader in FIFO order."""
 
-    def __init__(self, client: Client, name: str) -> None:
+    def __init__(self, client: _Connection, name: str) -> None:
         _check_segments(name, name)
         self.name = name
         self._client = client

@@ -7,19 +7,17 @@ import os
 import random
 import threading
 import time
-from typing import TYPE_CHECKING, Any, Callable, Dict, List, Optional, Type, TypeVar
+from typing import Any, Callable, Dict, List, Optional, Type, TypeVar
 from urllib.parse import quote
 
 from .concurrency import _CLEANUP_TIMEOUT, _REQUEST_TIMEOUT, _RESPONSE_GRACE, _Cancelled, _remover, _sleep, _start
+from .connection import _Connection
 from .credentials import _TOKEN_CHECK_INTERVAL, _Binding
 from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError
 from .errors import _log, _raise_if_scope_is_missing, _server_status
 from .holds import _DeadlockCheck, _Hold, _record
 from .lifecycle import _handle_termination, _open_leases
 from .transport import _Request
-
-if TYPE_CHECKING:
-    from .client import Client
 
 _OPEN_TIME_MIN = 2.5  # to discover the HTTP port, connect and open a session, however short the lock timeout is
 _RETRY_PAUSE_MAX = 1.0  # of a lock waiter that no server accepts
@@ -38,7 +36,9 @@ class Lease:
     LeaseLostError at the end if it was lost and the application has not noticed that through one of its methods.
     """
 
-    def __init__(self, client: Client, name: str, session: str, sent: float, binding: _Binding, hold: _Hold) -> None:
+    def __init__(
+        self, client: _Connection, name: str, session: str, sent: float, binding: _Binding, hold: _Hold
+    ) -> None:
         self.name = name
         #: The fencing token, which increases with each grant of the lock.
         self.token = 0
@@ -125,7 +125,7 @@ class Lease:
 
     def _lose(self, reason: str) -> None:
         if self._end(reason) and self.token:
-            self._client._loss_log.add(self, reason)
+            self._client._loss_log.add(self.name, self.token, reason)
 
     def _end(self, reason: str) -> bool:
         """Returns False if the lease had already ended."""
@@ -278,7 +278,7 @@ class Lease:
 
 
 def _acquire(
-    client: Client,
+    client: _Connection,
     kind: Type[_L],
     name: str,
     path: str,

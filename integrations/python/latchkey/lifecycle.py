@@ -1,40 +1,56 @@
-"""Handles forks and the exit of the process. Importing this module installs the hooks."""
+"""Handles forks and the exit of the process, through the hooks that Python and its worker pools offer.
+
+An exit that none of them observes, such as os._exit(), is not reported, so a rollout takes it for a crash.
+"""
 
 from __future__ import annotations
 
 import atexit
-import builtins
 import contextlib
-import dis
-import functools
 import gc
-import inspect
+import multiprocessing.util
 import os
 import signal
 import sys
 import threading
 import time
-import traceback
 import warnings
-from types import FrameType
-from typing import TYPE_CHECKING, Any, Callable, List, Optional, Set, Tuple
+import weakref
+from typing import Any, Dict, List, Optional, Protocol, Set
 
 from .concurrency import _REQUEST_TIMEOUT, _RESPONSE_GRACE, _start
+from .status import _DeliveryStatus
 from .transport import _pool
 
-if TYPE_CHECKING:
-    from .lease import Lease
-    from .view import _ViewBase
 
-_open_leases: Set[Lease] = set()
-_open_views: Set[_ViewBase] = set()
+class _OpenLease(Protocol):
+    token: int
+    _client: Any
+    _thread: threading.Thread
+
+    def _release(self, reason: str) -> None: ...
+    def _delete(self, until: float, used: bool) -> None: ...
+
+
+class _OpenView(Protocol):
+    _client: Any
+    _closed: bool
+    _status: _DeliveryStatus
+
+    def _ensure_running(self) -> None: ...
+    def _request_close(self, failure: Optional[str]) -> None: ...
+    def _leave(self) -> None: ...
+    def _join(self) -> None: ...
+
+
+_open_leases: Set[_OpenLease] = set()
+_open_views: Set[_OpenView] = set()
 _restart_lock = threading.RLock()
 _parent_process = 0  # the ID of this process if it has forked
-_recycled = False  # whether a pool is replacing this worker process
-_exit_call: Tuple[Optional[FrameType], str] = (None, "")  # the outermost frame and the failure of the last sys.exit()
+_foreign_handlers: Dict[int, object] = {}  # weak references to the application's signal handlers
 
 
-def _close_all(leases: List[Lease], views: List[_ViewBase], reason: str, failure: Optional[str]) -> None:
+def _close_all(leases: List[_OpenLease], views: List[_OpenView], reason: str, failure: Optional[str]) -> None:
     for view in views:
         view._request_close(failure)
     for lease in leases:
@@ -63,11 +79,14 @@ def _after_fork() -> None:
             _open_views.discard(view)
         else:
             view._ensure_running()
+    celery = sys.modules.get("celery.signals")
+    if celery:
+        celery.worker_process_shutdown.connect(_on_celery_worker_exit)
 
 
 def _status_failure(status: object) -> str:
     """Describes a failure status. Returns "" for success, and for the statuses that mean SIGINT and SIGTERM."""
-    if status in (None, 0, 130, 143, -241):  # the last one is SIGTERM in a Celery worker
+    if status in (None, 0, 130, 143):
         return ""
     return f"the process exited with status {status if isinstance(status, int) else 1}"
 
@@ -114,7 +133,7 @@ def _release_at_exit(exiting: threading.Thread) -> None:
             _release_after(parent, leases)
 
 
-def _release_after(parent: int, leases: List[Lease]) -> None:
+def _release_after(parent: int, leases: List[_OpenLease]) -> None:
     try:
         signal.signal(signal.SIGALRM, signal.SIG_DFL)
         signal.alarm(int(_REQUEST_TIMEOUT))  # even if a thread of the parent held a lock that this process needs
@@ -131,13 +150,15 @@ def _release_after(parent: int, leases: List[Lease]) -> None:
 
 
 def _at_exit() -> None:
-    _close_all([], list(_open_views), "", _exit_failure())
+    """Python hides the status of sys.exit() from this hook, so only an uncaught exception is a failure."""
+    uncaught = None if hasattr(sys, "ps1") else getattr(sys, "last_value", None)  # an interactive session survives it
+    _close_all([], list(_open_views), "", _failure(uncaught))
     _release_at_exit(threading.current_thread())
 
 
-def _report_exit(failure: str) -> None:
+def _report_exit(failure: str, exiting: threading.Thread) -> None:
     """Reports an exit that skips the atexit handlers, and releases the locks."""
-    views, exiting = list(_open_views), threading.current_thread()
+    views = list(_open_views)
 
     def report() -> None:
         for view in views:
@@ -152,107 +173,64 @@ def _report_exit(failure: str) -> None:
             _start("exit", report).join(_REQUEST_TIMEOUT / 2)
 
 
-def _is_fatal(number: int) -> bool:
-    """Whether this is a termination signal with the default action. That action does not apply to PID 1."""
-    return number in (signal.SIGTERM, signal.SIGINT) and signal.getsignal(number) == signal.SIG_DFL and os.getpid() != 1
-
-
 def _on_termination(number: int, _frame: Any) -> None:
     """Reports a clean exit and releases the locks, and then terminates as by default."""
     if signal.getsignal(number) is not _on_termination:
         return  # called by the application's handler, which has replaced this one
     signal.signal(number, signal.SIG_DFL)
     try:
-        _report_exit("")
+        _report_exit("", threading.current_thread())
     finally:
         os.kill(os.getpid(), number)
 
 
-def _handle_termination() -> None:
-    for number in (signal.SIGTERM, signal.SIGINT):
-        if os.name == "posix" and _is_fatal(number):
-            with contextlib.suppress(ValueError):  # only the main thread can set a handler
+def _handle_termination(_withdrawn: object = None) -> None:
+    """Stands in for the default action of the termination signals, which does not apply to PID 1."""
+    for number in (signal.SIGTERM, signal.SIGINT) if os.name == "posix" and os.getpid() != 1 else ():
+        handler = signal.getsignal(number)
+        # Only the main thread can set a handler, and not every handler has weak references.
+        with contextlib.suppress(ValueError, TypeError):
+            if handler == signal.SIG_DFL:
                 signal.signal(number, _on_termination)
+            else:  # after a graceful shutdown, servers such as uvicorn drop their handler and raise the signal again
+                _foreign_handlers[number] = weakref.ref(handler, _handle_termination)
 
 
-def _before_signal(number: int, pid: Optional[int] = None) -> None:
-    """After a graceful shutdown, servers such as uvicorn restore the default action and raise the signal again."""
-    if pid in (None, os.getpid()) and _is_fatal(number):
-        _report_exit("")
-
-
-def _is_recycled(status: object) -> bool:
-    """Whether a pool, and not the application, is ending this worker. Pools have no common hook for that."""
-    stack = traceback.walk_stack(inspect.currentframe())
-    frames = {(frame.f_globals.get("__name__"), frame.f_code.co_name): frame for frame, _ in stack}
-    if status != 0:
-        return status == 155 and any(module == "billiard.pool" for module, _ in frames)  # Celery
-    arbiter = frames.get(("gunicorn.arbiter", "spawn_worker"))
-    if arbiter:
-        worker = getattr(arbiter.f_locals.get("worker"), "__dict__", {})
-        limit = worker.get("max_requests", sys.maxsize)
-        uncounted = worker.get("booted") and worker.get("alive") and not worker.get("nr")  # as in uvicorn's worker
-        return bool(limit < sys.maxsize and (uncounted or worker.get("nr", 0) >= limit))
-    processes = sys.modules.get("multiprocessing.process")
-    target = processes and getattr(processes.current_process(), "_target", None)
-    loop = (getattr(target, "__module__", None), getattr(target, "__name__", ""))
-    returned = _exit_call[0] is None and loop not in frames
-    return loop[0] in ("multiprocessing.pool", "concurrent.futures.process") and returned
-
-
-def _before_immediate_exit(status: object) -> None:
-    global _recycled
-    recycled = threading.current_thread() is threading.main_thread() and _is_recycled(status)
-    _recycled |= recycled
-    failure = "" if recycled else _status_failure(status)
+def _on_celery_worker_exit(exitcode: object = None, **_: Any) -> None:
+    stopped = exitcode in (155, -241)  # by a limit of its pool, or by SIGTERM
+    failure = "" if stopped else _status_failure(exitcode)
     try:
-        _report_exit(failure)
+        _report_exit(failure, threading.current_thread())
     except SystemExit:  # Celery also sends SIGTERM to an exiting worker, which must not change its status
-        _report_exit(failure)
+        _report_exit(failure, threading.current_thread())
 
 
-def _before_exit(status: object = None) -> None:
-    global _exit_call, _recycled
-    if threading.current_thread() is threading.main_thread():
-        _recycled |= _is_recycled(status)
-        frame = inspect.currentframe()
-        while frame and frame.f_back:
-            frame = frame.f_back
-        _exit_call = (frame, _status_failure(status))
+def _on_worker_exit() -> None:
+    """Runs when the target of a multiprocessing worker has ended. The process lasts until its threads have too."""
+    failure, exiting = _failure(sys.exc_info()[1]), threading.current_thread()
+
+    def working() -> List[threading.Thread]:
+        return [t for t in threading.enumerate() if not t.daemon and t not in (exiting, threading.current_thread())]
+
+    def report() -> None:
+        while threads := working():
+            threads[0].join()
+        _report_exit(failure, exiting)
+
+    if working():  # they may only end once this hook has returned
+        threading.Thread(target=report, name="latchkey worker exit", daemon=False).start()
+    else:
+        report()
 
 
-def _exit_failure() -> str:
-    """Describes why the interpreter is exiting. Returns "" for a clean exit."""
-    uncaught = getattr(sys, "last_value", None)
-    if uncaught is not None and not hasattr(sys, "ps1"):  # an interactive session survives exceptions
-        return _failure(uncaught)
-    frame, failure = _exit_call
-    caught = frame and dis.opname[frame.f_code.co_code[frame.f_lasti]].startswith("RETURN_")
-    return "" if caught else failure
+def _observe_worker_exit(_: object = None) -> None:
+    """A worker of multiprocessing skips the atexit handlers, and discards the finalizers that it inherits."""
+    multiprocessing.util.Finalize(None, _on_worker_exit, exitpriority=0)
 
 
-def _observe(owner: Any, name: str, before: Callable[..., None]) -> None:
-    """Wraps a function that ends the process. Python offers no hook for these, and hides the status from atexit."""
-    original = getattr(owner, name)
-
-    @functools.wraps(original)
-    def observed(*arguments: Any, **keywords: Any) -> Any:
-        with contextlib.suppress(TypeError):  # the original function reports invalid arguments
-            before(*arguments, **keywords)
-        return original(*arguments, **keywords)
-
-    if inspect.ismodule(owner):
-        observed.__module__ = owner.__name__  # where pickle looks for it
-    setattr(owner, name, observed)
-
-
-# This cannot wait for the first view, because sys.exit(main()) looks up sys.exit before it calls main().
-_observe(sys, "exit", _before_exit)
-if type(getattr(builtins, "exit", None)).__name__ == "Quitter":
-    _observe(type(builtins.exit), "__call__", lambda _, code=None: _before_exit(code))
-_observe(os, "_exit", _before_immediate_exit)
-_observe(os, "kill", lambda pid, number: _before_signal(number, pid))
-_observe(signal, "raise_signal", _before_signal)
+multiprocessing.util.register_after_fork(_observe_worker_exit, _observe_worker_exit)
+if multiprocessing.parent_process():
+    _observe_worker_exit()
 atexit.register(_at_exit)
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_parent=_after_fork_in_parent, after_in_child=_after_fork)

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import math
 import threading
-from typing import TYPE_CHECKING, Any, Optional, Type
+from typing import Any, Optional, Type
 
 from .arguments import _check_segments, _seconds
 from .concurrency import _cancelled_by
+from .connection import _Connection
 from .errors import LockTimeoutError
 from .lease import Lease, _acquire
-
-if TYPE_CHECKING:
-    from .client import Client
 
 
 class Lock:
@@ -23,7 +21,7 @@ class Lock:
     """
 
     def __init__(
-        self, client: Client, name: str, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0
+        self, client: _Connection, name: str, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0
     ) -> None:
         _check_segments(name, name)
         self.name = name

@@ -7,18 +7,16 @@ import os
 import threading
 import time
 import uuid
-from typing import TYPE_CHECKING, Any, Dict, List, Set
+from typing import Any, Dict, List, Set
 from urllib.parse import quote
 
 from . import lifecycle
 from .concurrency import _CLEANUP_TIMEOUT, _RESPONSE_GRACE, _Cancelled
+from .connection import _Connection
 from .credentials import _Binding
 from .errors import CancelledError, LatchkeyError, _log
 from .transport import _Request
 from .values import _Value
-
-if TYPE_CHECKING:
-    from .client import Client
 
 _HELD_MAX = 1000  # keys per request
 
@@ -26,7 +24,7 @@ _HELD_MAX = 1000  # keys per request
 class _Subscription:
     """Fetches the values under a prefix for one run of a view's thread, and reports their delivery status."""
 
-    def __init__(self, client: Client, namespace: str, prefix: str, reachable: bool) -> None:
+    def __init__(self, client: _Connection, namespace: str, prefix: str, reachable: bool) -> None:
         self._client = client
         self._path = "namespaces/" + quote(namespace, safe="")
         self._prefix = prefix

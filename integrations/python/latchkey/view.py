@@ -11,7 +11,6 @@ import threading
 import time
 import traceback
 from typing import (
-    TYPE_CHECKING,
     Any,
     Callable,
     Dict,
@@ -40,15 +39,13 @@ from .concurrency import (
     _sleep,
     _start,
 )
+from .connection import _Connection
 from .conversion import _match, _parse_duration, _parse_float, _parse_int, _parse_json
 from .errors import CancelledError, InvalidValueError, LatchkeyError, UnavailableError, _log
 from .snapshot import _Snapshot
-from .status import _REASON_LENGTH_MAX, _REJECTIONS_MAX, _REMARK, _DeliveryStatus
+from .status import _REASON_LENGTH_MAX, _DeliveryStatus
 from .subscription import _Subscription
 from .values import _Value, _content, _texts
-
-if TYPE_CHECKING:
-    from .client import Client
 
 _POLL_WAIT = 10.0  # long-poll duration of views, below typical proxy timeouts
 _POLL_MARGIN = 3.0  # additional time for the response to a long poll
@@ -70,7 +67,7 @@ def _name(listener: _Listener) -> str:
 class _ViewBase:
     """The state, the background thread and the non-blocking methods of View and AsyncView."""
 
-    def __init__(self, client: Client, prefix: str) -> None:
+    def __init__(self, client: _Connection, prefix: str) -> None:
         self.prefix = prefix
         self._client = client
         self._namespace, self._root = _split_name(prefix, is_prefix=True)
@@ -383,7 +380,7 @@ class _ViewBase:
         """Sends the last report of a closed view. Its thread does so too, but may be blocked in a listener."""
         if self._process == os.getpid() and self._subscription:
             self._save_snapshot(leaving=True)
-            self._subscription.leave(self._last_report(), not self._crashed)
+            self._subscription.leave(self._status.rejections(), not self._crashed)
         lifecycle._open_views.discard(self)
 
     def _join(self) -> None:
@@ -417,16 +414,9 @@ class _ViewBase:
             if self._closed:
                 self._save_snapshot(leaving=True)
                 self._exit_known.wait(_UNWIND_TIME)
-            subscription.leave(self._last_report(), not self._crashed)
+            subscription.leave(self._status.rejections(), not self._crashed)
             if self._closed:
                 lifecycle._open_views.discard(self)
-
-    def _last_report(self) -> List[Dict[str, Any]]:
-        report = self._status.rejections()
-        key = next(iter(self._received), None)
-        if lifecycle._recycled and key and not self._crashed:
-            report.append({"key": key, "version": _REMARK, "reason": "recycled: its pool replaces the worker"})
-        return report[-_REJECTIONS_MAX:]
 
     def _is_pending(self) -> bool:
         return bool(self._applying)

@@ -22,9 +22,23 @@ def worker(method, work):
     process.start()
     process.join()
 def framework(number, resend):
-    signal.signal(number, lambda *_: (signal.signal(number, signal.SIG_DFL), resend(number)))
+    stopping = threading.Event()
+    signal.signal(number, lambda *_: stopping.set())
     start()
-    terminate(number)
+    os.kill(os.getpid(), number)
+    stopping.wait()
+    signal.signal(number, signal.SIG_DFL)
+    resend(number)
+def celery(status):
+    import types
+    hooks = []
+    shutdown = types.SimpleNamespace(connect=hooks.append)
+    sys.modules["celery.signals"] = types.SimpleNamespace(worker_process_shutdown=shutdown)
+    if not os.fork():
+        start()
+        hooks[0](pid=os.getpid(), exitcode=status)
+        os._exit(status)
+    os.wait()
 def terminate(number):
     import subprocess
     subprocess.run(["sh", "-c", f"kill -{{int(number)}} {{os.getpid()}}"])
@@ -50,7 +64,9 @@ def terminate(number):
             "caught exit": "start()\ntry: sys.exit(1)\nexcept SystemExit: pass",
             "caught error": "start()\ntry: raise ValueError\nexcept ValueError: client.close()",
             "worker": "start(); worker('fork', start)",
-            "forked": "start(); os.wait() if os.fork() else os._exit(0)",
+            "late thread": "def late(): threading.main_thread().join(); start()\n"
+            "worker('fork', lambda: threading.Thread(target=late).start())",
+            "recycled": "celery(155)",
             "interrupt": "signal.signal(2, signal.default_int_handler)\nwith start(): terminate(signal.SIGINT)",
             "sigterm": "start(); terminate(signal.SIGTERM)",
             "raised again": "framework(signal.SIGTERM, signal.raise_signal)",
@@ -69,9 +85,9 @@ def terminate(number):
             "with client": "with client: start(); raise ValueError",
             "with view": "with start(): raise SystemExit(1)",
             "finally": "start()\ntry: raise ValueError\nfinally: client.close()",
-            "status": "sys.exit(start() and 1)",
-            "message": "start(); exit('failed')",
-            "recycling status outside Celery": "start(); os._exit(155)",
+            "with status": "with client: sys.exit(start() and 1)",
+            "immediate exit": "start(); os._exit(0)",
+            "Celery worker": "celery(1)",
             "worker": "worker('fork', lambda: start() and 1 / 0)",
         }
         self.run_all(programs)
@@ -82,7 +98,7 @@ def terminate(number):
     def test_a_crash_rejects_the_gray_values_and_releases_the_locks(self):
         self.client.publish(self.name + "/key", "1")
         self.start_gray({"key": "key", "delete": True})
-        self.run_all({"canary": "start(); client.lock(sys.argv[1]).acquire(); sys.exit(3)"})
+        self.run_all({"canary": "start(); client.lock(sys.argv[1]).acquire(); raise ValueError"})
 
         self.assertEqual([keys for _, keys in self.gray_reports()], [["key"]])
         self.assertEqual(self.queue_length(), 0)
@@ -126,21 +142,21 @@ def listen():
         self.run_all({"parent": program, "without-waitid": "vars(os).pop('waitid', None); " + program})
         self.assertEqual(self.queue_length(), 2)
 
-    def test_only_a_worker_that_its_pool_ends_is_recycled(self):
-        pool = "p = multiprocessing.get_context('fork').Pool(1, maxtasksperchild=1); p.apply_async(task); p.apply(int)"
-        celery = "exec('os._exit(155)', {'__name__': 'billiard.pool', 'os': os})"
-        for code, recycled in {
-            f"def task(): start()\n{pool}": True,
-            f"def task(): start(); sys.exit(0)\n{pool}": False,
-            f"def task(): start(); os._exit(0)\n{pool}": False,
-            f"start(); {celery}": True,
-            f"start()\ntry: {celery.replace('os._exit', 'os.sys.exit')}\nfinally: os._exit(-241)": True,
-            "worker('fork', start)": False,
-        }.items():
-            requests = []
-            self.run_all({"worker": f"client = latchkey.Client({self.proxy(requests.append).url!r})\n{code}"})
-            last = next(each for each in requests if b'"closed": true' in each)
-            self.assertEqual(b"recycled: " in last, recycled, code)
+    def test_the_library_replaces_no_function_of_its_host(self):
+        self.publish("key", "1")
+        program = f"""
+import builtins, os, signal, sys
+def functions():
+    owners = (builtins, os, signal, sys, type(exit))
+    return {{(owner, name): value for owner in owners for name, value in vars(owner).items() if callable(value)}}
+before = functions()
+import latchkey
+client = latchkey.Client({API!r})
+client.view({self.name!r}).ready({LONG})
+client.lock({self.name!r}).acquire()
+assert functions() == before
+"""
+        subprocess.run([sys.executable, "-c", program], cwd=os.path.dirname(latchkey.__path__[0]), check=True)
 
     def test_a_clean_exit_sends_a_pending_health_report(self):
         self.client.publish(self.name + "/key", "1")
