@@ -26,6 +26,7 @@ const CASES = [
   ['a rejected value', {}, { rejected }, 'bad attention 1'],
   ['a crash, a rejected value and a warning', warned('clock'), { crashes, rejected }, 'bad attention 3'],
   ['a gray release', {}, { grayReleases }, 'ok serving'],
+  ['items that the server has omitted', {}, { omitted: { shop: 5, till: 1 } }, 'warn attention 2'],
   ['a review that waits for this user', {}, review({ actions: ['approve'] }), 'warn attention 1'],
   ['a review that waits for others', {}, review({ schedule: 'not-scheduled', approvalsMissing: 1 }), 'ok serving'],
   ['an approved but unscheduled request', {}, review({ schedule: 'not-scheduled' }), 'warn attention 1'],

@@ -125,7 +125,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, drafts, gray]
+                required: [name, replacesEarlier, drafts, gray]
                 properties:
                   name: {type: string}
                   replacesEarlier: {type: boolean, description: Whether it discards the retained settings of an earlier namespace with this name}
@@ -1735,7 +1735,7 @@ paths:
               additionalProperties: false
               required: [drafts, comment]
               properties:
-                drafts: {type: array, minItems: 1, items: {$ref: "#/components/schemas/SeenDraft"}, description: Keys with the draft versions that the caller reviewed}
+                drafts: {type: array, minItems: 1, items: {allOf: [{$ref: "#/components/schemas/SeenDraft"}, {required: [version]}]}, description: Keys with the draft versions that the caller reviewed}
                 comment: {type: string, minLength: 1, maxLength: 2000, description: Reason for declining the drafts}
       responses:
         "200":
@@ -1861,7 +1861,7 @@ paths:
           schema: {type: string}
       responses:
         "200":
-          description: At most 1,000 entries of each kind, limited to the keys that the caller can read
+          description: The entries about keys that the caller can read. Without `namespace`, at most 1,000 of each kind
           content:
             application/json:
               schema:
@@ -1917,6 +1917,10 @@ paths:
                       allOf:
                         - $ref: "#/components/schemas/Draft"
                         - {type: object, required: [drafts], properties: {drafts: {type: integer, description: Number of drafts in the request}}}
+                  omitted:
+                    type: object
+                    description: By namespace, the number of entries beyond that limit. Request the namespace to list them. Absent if there are none
+                    additionalProperties: {type: integer}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/instances:
     get:
@@ -4971,7 +4975,7 @@ components:
               schema: {type: object, description: A JSON Schema without external references}
     Draft:
       type: object
-      required: [namespace, key, version, kind, author, comment, timeMs, base, live, outdated, approvedBy]
+      required: [namespace, key, version, kind, author, comment, timeMs, base, live, outdated, request, requestDrafts, requestRevision, requestAuthors, byProgram, approvalsMissing, approvedBy]
       properties:
         namespace: {type: string}
         key: {type: string}
@@ -5043,6 +5047,7 @@ components:
         update
     SeenDraft:
       type: object
+      required: [key]
       additionalProperties: false
       properties:
         key: {type: string}
@@ -5132,7 +5137,7 @@ components:
                       after: {$ref: "#/components/schemas/ReleasedValue"}
     Releases:
       type: object
-      required: [releases]
+      required: [releases, grayEvents]
       properties:
         releases:
           type: array
@@ -5140,7 +5145,7 @@ components:
         grayEvents:
           type: array
           description: >-
-            The gray release events in the period of this page, newest first and at most 1,000. Merge them with the
+            The gray release events in the period of this page, newest first. Merge them with the
             releases by `zxid`; a promotion has the zxid of its release
           items: {$ref: "#/components/schemas/GrayEvent"}
         next: {type: integer, description: The `before` value for the next page. Absent on the last page}

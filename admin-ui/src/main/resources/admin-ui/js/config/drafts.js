@@ -170,7 +170,7 @@ export function Drafts({ ns, nsState, review }) {
     const onEnd = (action, only) =>
       setEnding({
         action,
-        drafts: only ? [{ ...only, requestRevision: undefined, requestDrafts: 1 }] : own,
+        drafts: only ? [{ ...only, requestRevision: '', requestDrafts: 1 }] : own,
         partial: review && (only?.requestDrafts ?? 1) > 1,
       });
     // The key makes the card load its values again after any change.

@@ -88,6 +88,14 @@ function lineOf(item) {
         details: html`${keyList(keys)}<${Age} ms=${timeMs} />`,
       };
     }
+    case 'omitted': {
+      const { namespace, count } = item;
+      return {
+        href: link('config', namespace),
+        name: namespace,
+        details: html`<span>${t('home.omitted', { n: formatNumber(count) })}</span>`,
+      };
+    }
     case 'members': {
       const { word, values } = item.verdict;
       return { details: t(word === 'down' ? 'home.down' : `health.${word}`, values) };

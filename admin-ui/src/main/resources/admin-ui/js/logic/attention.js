@@ -13,6 +13,7 @@ import { isScheduled } from './rollout.js';
  *   | {kind: 'rejected', rejected: Work['rejected'][number]}
  *   | {kind: 'review', review: Work['reviews'][number]}
  *   | {kind: 'gray', gray: NonNullable<Work['grayReleases']>[number]}
+ *   | {kind: 'omitted', namespace: string, count: number}
  *   | {kind: 'members' | 'deadlocks', verdict: Verdict}
  *   | {kind: 'warning', warning: Warning}
  *   | {kind: 'unknown', error: Error}} Subject
@@ -46,7 +47,7 @@ function isWaitingForUser(review, user) {
 const startOf = rollout => (isScheduled(rollout) && rollout.at ? Date.parse(rollout.at) : 0);
 
 /** @param {Work} work @param {string} user */
-function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [] }, user) {
+function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [], omitted = {} }, user) {
   return [
     ...crashes.map(crash => itemOf('bad', { kind: 'crash', crash })),
     ...rollouts
@@ -57,6 +58,8 @@ function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [
     ...rejected.map(one => itemOf('bad', { kind: 'rejected', rejected: one })),
     ...reviews.map(review => itemOf(isWaitingForUser(review, user) ? 'warn' : 'plain', { kind: 'review', review })),
     ...grayReleases.map(gray => itemOf('plain', { kind: 'gray', gray })),
+    // Any of these may be a failure.
+    ...Object.entries(omitted).map(([namespace, count]) => itemOf('warn', { kind: 'omitted', namespace, count })),
   ];
 }
 

@@ -188,7 +188,7 @@ public record NamespaceSettings(
         return nodes > 0 || bytes > 0;
     }
 
-    /** Returns the form used both for display and for storage, including the format version. */
+    /** Returns the stored form, without the format version. */
     public JsonObject json() {
         JsonObject json = new JsonObject()
                 .put("description", description)

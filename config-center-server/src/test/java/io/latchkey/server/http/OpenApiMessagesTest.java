@@ -47,6 +47,17 @@ class OpenApiMessagesTest {
             add(source);
         }
 
+        /** Returns the schema for a record that stands for any of several forms. */
+        static Schema union(List<Schema> forms) {
+            Schema union = new Schema(new JsonObject());
+            union.required.addAll(forms.getFirst().required);
+            forms.forEach(form -> {
+                union.properties.putAll(form.properties);
+                union.required.retainAll(form.required);
+            });
+            return union;
+        }
+
         private void add(JsonObject reference) {
             JsonObject source = resolve(reference);
             keywords.mergeIn(source);
@@ -137,18 +148,21 @@ class OpenApiMessagesTest {
                 .toList();
     }
 
-    /** If an operation has several forms, the record is compared with the one that has the most similar fields. */
+    /** If an operation has several forms, the record is compared with the most similar one, or with their union. */
     private void compareBody(Class<?> type, String id, List<JsonObject> bodies, boolean request) {
         Set<String> names = MessageType.of(type).fields().keySet();
-        Schema closest = bodies.stream()
+        List<Schema> forms = bodies.stream()
                 .map(Schema::new)
                 .flatMap(schema -> schema.choices.isEmpty() ? Stream.of(schema) : schema.choices.stream())
+                .toList();
+        assertThat(forms).as("the JSON bodies of " + id).isNotEmpty();
+        Schema closest = Stream.concat(forms.stream(), Stream.of(Schema.union(forms)))
                 .min(Comparator.comparingLong(schema -> schema.properties.size()
                         - 2
                                 * names.stream()
                                         .filter(schema.properties::containsKey)
                                         .count()))
-                .orElseThrow(() -> new AssertionError(id + " has no JSON body for " + type));
+                .orElseThrow();
         compareRecord(type, closest, request);
     }
 

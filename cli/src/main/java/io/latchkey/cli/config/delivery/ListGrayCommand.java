@@ -3,13 +3,15 @@ package io.latchkey.cli.config.delivery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.Audience;
+import io.latchkey.server.api.config.GrayOverview;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +37,7 @@ public final class ListGrayCommand extends ApiCommand {
         List<String> lines =
                 new ArrayList<>(Table.of("NUMBER, KEYS, FOR, APPLIED, PENDING, REFUSED, OFFLINE, AUTHOR, COMMENT")
                         .with("KEYS", release -> String.join(" ", Table.texts(release.path("keys"), "key")))
-                        .with("FOR", ListGrayCommand::audience)
+                        .with("FOR", release -> audience(Json.bind(release, Audience.class)))
                         .rows(answer.path("gray"))
                         .lines());
         for (JsonNode release : answer.path("gray")) {
@@ -50,22 +52,27 @@ public final class ListGrayCommand extends ApiCommand {
     }
 
     /** Describes an entry of {@code activeGray} in a response. */
+    public static String describe(GrayOverview gray) {
+        int more = gray.changed() - gray.keys().size();
+        return "gray release " + gray.number() + " (" + String.join(", ", gray.keys())
+                + (more > 0 ? " and " + more + " more" : "") + " for " + audience(gray.audience()) + ")";
+    }
+
     public static String describe(JsonNode gray) {
-        int more = gray.path("changed").asInt() - gray.path("keys").size();
-        return "gray release " + gray.path("number").asText() + " (" + Table.joined(gray.path("keys"))
-                + (more > 0 ? " and " + more + " more" : "") + " for " + audience(gray.path("audience"))
-                + ")";
+        return describe(Json.bind(gray, GrayOverview.class));
     }
 
     /** Summarizes the audience. */
-    public static String audience(JsonNode release) {
-        Stream<String> parts = Stream.of(
-                DeliveryCommand.labels(release, " "),
-                Table.joined(release.path("addresses")).replace(",", ""),
-                Table.joined(release.path("instances")).replace(", ", " "),
-                release.path("percent").asInt(100) < 100
-                        ? release.path("percent").asText() + "%"
-                        : "");
-        return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(" "));
+    public static String audience(Audience rules) {
+        List<String> parts = new ArrayList<>();
+        if (rules.labels() != null) {
+            rules.labels().forEach((name, value) -> parts.add(name + "=" + value));
+        }
+        parts.addAll(Objects.requireNonNullElse(rules.addresses(), List.of()));
+        parts.addAll(Objects.requireNonNullElse(rules.instances(), List.of()));
+        if (rules.percent() != null && rules.percent() < 100) {
+            parts.add(rules.percent() + "%");
+        }
+        return String.join(" ", parts);
     }
 }

@@ -1,7 +1,5 @@
 package io.latchkey.cli.config.description;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
@@ -42,19 +40,15 @@ public final class DescribeCommand extends KeyCommand {
             String line = text.strip();
             descriptions.write(Map.of(name.key(), line), null);
             return new CommandResult(
-                    json(name, line), name + ": description " + (line.isEmpty() ? "removed" : "stored"));
+                    new Described(name.namespace(), name.key(), line),
+                    name + ": description " + (line.isEmpty() ? "removed" : "stored"));
         }
         String current = descriptions.get(name.key());
         if (current.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, "no description of " + name + " found");
         }
-        return new CommandResult(json(name, current), current);
+        return new CommandResult(new Described(name.namespace(), name.key(), current), current);
     }
 
-    private static JsonNode json(KeyName name, String description) {
-        return ApiClient.object()
-                .put("namespace", name.namespace())
-                .put("key", name.key())
-                .put("description", description);
-    }
+    private record Described(String namespace, String key, String description) {}
 }

@@ -1,13 +1,14 @@
 package io.latchkey.cli.config.description;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
+import io.latchkey.server.api.config.DescriptionList;
+import io.latchkey.server.api.config.DescriptionRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param prefix the namespace and key prefix, which the keys of all arguments and results omit
  */
 public record KeyDescriptions(ApiClient client, KeyName prefix) {
-    private static final int BATCH_KEYS = 200;
 
     /** Returns the descriptions by key, including those of deleted keys. The namespace need not exist. */
     public Map<String, String> read() throws InterruptedException {
         Map<String, String> byKey = new TreeMap<>();
-        for (JsonNode one : client.getAll(path(), "descriptions").path("descriptions")) {
-            String key = one.path("key").asText();
-            if (key.startsWith(prefix.key())) {
-                byKey.put(
-                        key.substring(prefix.key().length()),
-                        one.path("description").asText());
+        for (DescriptionList.Entry one :
+                client.getAll(path(), DescriptionList.class).descriptions()) {
+            if (one.key().startsWith(prefix.key())) {
+                byKey.put(one.key().substring(prefix.key().length()), one.description());
             }
         }
         return byKey;
@@ -34,24 +32,23 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
 
     /** Returns the description of one key, or an empty string. */
     String get(String key) throws InterruptedException {
-        JsonNode page = client.get(path() + "?key=" + KeyName.encode(prefix.key() + key));
-        return page.path("descriptions").path(0).path("description").asText("");
+        List<DescriptionList.Entry> found = client.get(
+                        path() + "?key=" + KeyName.encode(prefix.key() + key), DescriptionList.class)
+                .descriptions();
+        return found.isEmpty() ? "" : found.getFirst().description();
     }
 
     /** @param expected the descriptions that the keys must still have, or null to replace any */
     void write(Map<String, String> texts, @Nullable Map<String, String> expected) throws InterruptedException {
-        List<String> keys = List.copyOf(texts.keySet());
-        for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
-            ObjectNode body = ApiClient.object();
-            ArrayNode changes = body.putArray("changes");
-            for (String key : keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS))) {
-                ObjectNode change =
-                        changes.addObject().put("key", prefix.key() + key).put("description", texts.get(key));
-                if (expected != null) {
-                    change.put("ifDescription", expected.getOrDefault(key, ""));
-                }
-            }
-            client.sendJson("POST", path(), body);
+        List<List<DescriptionRequest.Edit>> batches = texts.entrySet().stream()
+                .map(text -> new DescriptionRequest.Edit(
+                        prefix.key() + text.getKey(),
+                        text.getValue(),
+                        expected == null ? null : expected.getOrDefault(text.getKey(), "")))
+                .gather(Gatherers.windowFixed(DescriptionRequest.CHANGES_MAX))
+                .toList();
+        for (List<DescriptionRequest.Edit> batch : batches) {
+            client.send("POST", path(), new DescriptionRequest(batch), NoContent.class);
         }
     }
 

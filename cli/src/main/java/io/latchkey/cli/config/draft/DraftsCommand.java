@@ -1,8 +1,5 @@
 package io.latchkey.cli.config.draft;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
@@ -26,10 +23,20 @@ import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.config.ReleaseRequest;
+import io.latchkey.server.api.draft.ApprovalRequest;
+import io.latchkey.server.api.draft.ApprovalResult;
+import io.latchkey.server.api.draft.DraftDetail;
+import io.latchkey.server.api.draft.DraftInfo;
+import io.latchkey.server.api.draft.DraftList;
+import io.latchkey.server.api.draft.ReviewedDraft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,6 +66,10 @@ import picocli.CommandLine.Parameters;
             "  latchkey drafts publish orders -m 'Black Friday'"
         })
 public final class DraftsCommand extends CommandGroup {
+    private static DraftDetail read(ApiClient client, KeyName name) throws InterruptedException {
+        return client.get(name.apiPath("drafts"), DraftDetail.class);
+    }
+
     @Command(
             name = "save",
             description =
@@ -103,32 +114,36 @@ public final class DraftsCommand extends CommandGroup {
             headers.put("Content-Type", "application/octet-stream");
             String path = name.apiPath("drafts") + query(name, bytes == null);
             EarlierDrafts earlier = EarlierDrafts.read(client(), name);
-            JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
-            ForceOption.printWarnings(answer, this::printNote);
+            DraftInfo answer =
+                    client().sendBytes("PUT", path, headers, bytes == null ? new byte[0] : bytes, DraftInfo.class);
+            ForceOption.printWarnings(answer.warnings(), this::printNote);
             earlier.lossesBy(answer).forEach(this::printNote);
-            String needs = ListDrafts.requiredApprovals(answer);
+            String needs = ListDrafts.requiredApprovals(answer.review());
             return new CommandResult(
                     answer,
-                    name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
+                    name + " draft " + answer.version() + (needs.isEmpty() ? "" : "; it " + needs)
                             + "; publish it with: latchkey drafts publish " + name.namespace() + " "
                             + earlier.requestKeys(answer));
         }
 
         private String query(KeyName name, boolean deletion) throws InterruptedException {
-            String audience = first.areGiven() ? first.addTo(ApiClient.object()).toString() : "";
+            String audience = first.areGiven() ? Json.tree(first.audience()).toString() : "";
             String query =
                     (deletion ? "&deletion" : "") + (audience.isEmpty() ? "" : "&first=" + KeyName.encode(audience));
             if (plan.areGiven() && first.areGiven()) {
                 throw usageError("a draft cannot have both gray release rules and --steps or --at");
             } else if (plan.areGiven()) {
                 query += "&plan="
-                        + KeyName.encode(plan.applyTo(RolloutPlan.EMPTY).json().toString());
+                        + KeyName.encode(
+                                Json.tree(plan.applyTo(RolloutPlan.EMPTY).message())
+                                        .toString());
             }
             if (companion != null) {
                 query += "&request="
-                        + KeyName.encode(client().get(new KeyName(name.namespace(), companion).apiPath("drafts"))
-                                .path("request")
-                                .asText());
+                        + KeyName.encode(read(client(), new KeyName(name.namespace(), companion))
+                                .draft()
+                                .review()
+                                .request());
             }
             return query.replaceFirst("&", "?");
         }
@@ -141,37 +156,48 @@ public final class DraftsCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts");
-            Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE, REQUEST")
-                    .with(
-                            "GRAY RULE",
-                            draft -> ListGrayCommand.audience(draft.path("first"))
-                                    + RolloutPlan.of(draft.path("plan")).describe())
-                    .with("STATE", ListDrafts::state);
-            return new CommandResult(answer, table.rows(answer.path("drafts")));
+            DraftList answer =
+                    client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts", DraftList.class);
+            Table table =
+                    new Table("KEY", "DRAFT", "KIND", "TIME", "AUTHOR", "COMMENT", "GRAY RULE", "STATE", "REQUEST");
+            for (DraftList.Entry entry : answer.drafts()) {
+                DraftInfo draft = entry.draft();
+                table.row(
+                        draft.key(),
+                        Integer.toString(draft.version()),
+                        draft.kind(),
+                        Table.optionalTime(draft.timeMs()),
+                        draft.author(),
+                        draft.comment(),
+                        draft.first() == null
+                                ? RolloutPlan.of(draft.plan()).describe()
+                                : ListGrayCommand.audience(draft.first().audience()),
+                        state(draft),
+                        draft.review().request());
+            }
+            return new CommandResult(answer, table);
         }
 
-        private static String state(JsonNode draft) {
-            if (draft.path("outdated").asBoolean()) {
+        private static String state(DraftInfo draft) {
+            DraftInfo.Review review = draft.review();
+            if (draft.outdated()) {
                 return "outdated";
-            } else if (draft.path("schedule").asText().equals("missed")) {
+            } else if ("missed".equals(draft.schedule())) {
                 return "start time missed";
-            } else if (draft.has("declined")) {
-                return "declined by " + draft.at("/declined/by").asText() + ": "
-                        + draft.at("/declined/comment").asText();
+            } else if (review.declined() != null) {
+                return "declined by " + review.declined().by() + ": "
+                        + review.declined().comment();
             }
-            return draft.path("approvedBy").isNull()
-                    ? requiredApprovals(draft)
-                    : "approved by " + draft.path("approvedBy").asText()
-                            + (draft.has("schedule") ? ", not scheduled yet" : "");
+            return review.approvedBy() == null
+                    ? requiredApprovals(review)
+                    : "approved by " + review.approvedBy() + (draft.schedule() == null ? "" : ", not scheduled yet");
         }
 
         /** Describes the approvals that a draft needs because a program wrote it. Empty for other drafts. */
-        static String requiredApprovals(JsonNode draft) {
-            int missing = draft.path("approvalsMissing").asInt();
-            return missing == 0 || !draft.path("byProgram").asBoolean()
+        static String requiredApprovals(DraftInfo.Review review) {
+            return review.approvalsMissing() == 0 || !review.byProgram()
                     ? ""
-                    : "needs " + (missing > 1 ? "two approvals" : "one more approval")
+                    : "needs " + (review.approvalsMissing() > 1 ? "two approvals" : "one more approval")
                             + " because a service account saved it";
         }
     }
@@ -190,54 +216,51 @@ public final class DraftsCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parsePrefix(namespace);
-            ObjectNode all = ApiClient.object();
-            ArrayNode drafts = all.putArray("drafts");
-            for (String key : Table.texts(
-                    client().get(name.namespaceApiPath() + "/drafts").path("drafts"), "key")) {
+            List<DraftDetail> drafts = new ArrayList<>();
+            for (DraftList.Entry entry : client().get(name.namespaceApiPath() + "/drafts", DraftList.class)
+                    .drafts()) {
+                String key = entry.draft().key();
                 if (keys.isEmpty() || keys.contains(key)) {
-                    drafts.add(client().get(new KeyName(name.namespace(), key).apiPath("drafts")));
+                    drafts.add(read(client(), new KeyName(name.namespace(), key)));
                 }
             }
             PropertyPreview properties = new PropertyPreview(
                     client(),
                     name,
-                    drafts.valueStream()
-                            .map(draft -> new KeyChange(draft.path("key").asText(), bytes(draft.path("after")), null))
+                    drafts.stream()
+                            .map(each -> new KeyChange(
+                                    each.draft().key(), each.after().bytes(), null))
                             .toList());
             List<String> lines = new ArrayList<>();
-            for (JsonNode draft : drafts) {
-                lines.addAll(difference(draft));
+            for (DraftDetail each : drafts) {
+                lines.addAll(difference(each));
                 lines.addAll(properties.lines(
-                        draft.path("key").asText(), bytes(draft.path("before")), bytes(draft.path("after"))));
+                        each.draft().key(), each.before().bytes(), each.after().bytes()));
             }
-            return new CommandResult(all, lines);
+            return new CommandResult(Map.of("drafts", drafts), lines);
         }
 
-        private static byte @Nullable [] bytes(JsonNode side) {
-            return side.hasNonNull("value") ? ValueFormatter.bytes(side) : null;
-        }
-
-        private static List<String> difference(JsonNode draft) {
-            String key = draft.path("key").asText();
-            String label = key + " draft " + draft.path("version").asText();
+        private static List<String> difference(DraftDetail detail) {
+            DraftInfo draft = detail.draft();
+            String label = draft.key() + " draft " + draft.version();
             List<String> lines = new ArrayList<>(ValueFormatter.diff(
-                    key + " version " + draft.path("live").asText(), draft.path("before"), label, draft.path("after")));
+                    draft.key() + " version " + draft.live(), detail.before(), label, detail.after()));
             // The reviewer needs the draft version, which the diff of a deletion or an empty diff does not show.
-            if (draft.path("kind").asText().equals("DELETE")) {
+            if (draft.kind().equals("DELETE")) {
                 lines.add(label + " deletes the key");
             } else if (lines.isEmpty()) {
                 lines.add(label + " changes no lines");
             }
             // An approval covers the audience and the plan, so the reviewer must see them.
-            if (draft.has("first")) {
-                lines.add("gray rule: " + ListGrayCommand.audience(draft.path("first")));
+            if (draft.first() != null) {
+                lines.add("gray rule: " + ListGrayCommand.audience(draft.first().audience()));
             }
-            if (draft.has("plan")) {
-                lines.add("plan: " + RolloutPlan.of(draft.path("plan")).describe());
+            if (draft.plan() != null) {
+                lines.add("plan: " + RolloutPlan.of(draft.plan()).describe());
             }
-            if (draft.path("requestDrafts").asInt() > 1) {
-                lines.add("one of " + draft.path("requestDrafts").asInt() + " drafts in review request "
-                        + draft.path("request").asText());
+            if (draft.review().requestDrafts() > 1) {
+                lines.add("one of " + draft.review().requestDrafts() + " drafts in review request "
+                        + draft.review().request());
             }
             return lines;
         }
@@ -261,7 +284,7 @@ public final class DraftsCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            List<Map<String, Object>> drafts = new ArrayList<>();
+            List<ReviewedDraft> drafts = new ArrayList<>();
             for (String one : seen) {
                 int equals = one.lastIndexOf('=');
                 if (equals < 1 || !one.substring(equals + 1).matches("\\d{1,9}")) {
@@ -269,15 +292,15 @@ public final class DraftsCommand extends CommandGroup {
                             "'" + one + "' must have the form KEY=N, where N is the draft version that you reviewed");
                 }
                 int version = Integer.parseInt(one.substring(equals + 1));
-                drafts.add(Map.of("key", one.substring(0, equals), "version", version));
+                drafts.add(new ReviewedDraft(one.substring(0, equals), version));
             }
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/approvals";
-            JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
-            String publish = answer.has("publishBefore")
-                    ? "not scheduled yet; schedule before "
-                            + answer.path("publishBefore").asText()
-                    : "publish";
-            String next = answer.path("missing").asText(publish + " with: latchkey drafts publish " + namespace);
+            ApprovalResult answer = client().send("POST", path, new ApprovalRequest(drafts), ApprovalResult.class);
+            String publish = answer.publishBefore() == null
+                    ? "publish"
+                    : "not scheduled yet; schedule before " + answer.publishBefore();
+            String next = Objects.requireNonNullElse(
+                    answer.missing(), publish + " with: latchkey drafts publish " + namespace);
             return new CommandResult(answer, "approved " + String.join(", ", seen) + "; " + next);
         }
     }
@@ -322,27 +345,29 @@ public final class DraftsCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             delivery.validate();
             KeyName name = KeyName.parsePrefix(namespace);
-            ObjectNode body = signature.attribution().body();
-            body.set("drafts", Json.tree(keys.isEmpty() ? true : keys));
-            if (direct) {
-                body.put("rollout", false);
-            }
-            JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/releases", check.headers(), body);
-            ForceOption.printWarnings(answer, this::printNote);
-            if (answer.has("gray")) {
-                String gray =
-                        name.namespaceApiPath() + "/gray/" + answer.path("gray").asText();
-                GrayCommand.warnAboutAudience(client().get(gray), this::printNote);
+            ReleaseRequest body = new ReleaseRequest(
+                    signature.attribution().signature(),
+                    null,
+                    keys.isEmpty() ? true : keys,
+                    direct ? false : null,
+                    0,
+                    false);
+            ReleaseOutcome answer = client().send(
+                            "POST", name.namespaceApiPath() + "/releases", check.headers(), body, ReleaseOutcome.class);
+            ForceOption.printWarnings(answer.warnings(), this::printNote);
+            int gray = answer.deferral().gray();
+            int rollout = answer.deferral().rollout();
+            if (gray != 0) {
+                GrayCommand.warnAboutAudience(client().get(name.namespaceApiPath() + "/gray/" + gray), this::printNote);
             }
             CommandResult result = new CommandResult(answer, Publisher.outcome(answer));
-            if (answer.has("rollout") && delivery.timeout() != null) {
+            if (rollout != 0 && delivery.timeout() != null) {
                 print(result);
-                return RolloutCommand.awaitRollout(
-                        client(), name, answer.path("rollout").asInt(), delivery, humanOutput(), this::print);
+                return RolloutCommand.awaitRollout(client(), name, rollout, delivery, humanOutput(), this::print);
             }
-            AwaitedChange change = answer.has("gray")
-                    ? AwaitedChange.ofGray(name, answer.path("gray").asInt())
-                    : AwaitedChange.ofResponse(name, List.of(), answer);
+            AwaitedChange change = gray != 0
+                    ? AwaitedChange.ofGray(name, gray)
+                    : AwaitedChange.ofResponse(name, List.of(), Json.tree(answer));
             return delivery.after(result, this::print, client(), List.of(change));
         }
     }
@@ -364,11 +389,9 @@ public final class DraftsCommand extends CommandGroup {
             KeyName name = KeyName.parse(key);
             String query = whole
                     ? "?requestRevision="
-                            + client().get(name.apiPath("drafts"))
-                                    .path("requestRevision")
-                                    .asText()
+                            + read(client(), name).draft().review().requestRevision()
                     : "";
-            client().send("DELETE", name.apiPath("drafts") + query, Map.of(), null);
+            client().send("DELETE", name.apiPath("drafts") + query, null, NoContent.class);
             return new CommandResult(null, name + " draft discarded" + (whole ? " with its review request" : ""));
         }
     }

@@ -1,23 +1,23 @@
 package io.latchkey.cli.config.draft;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.draft.DraftInfo;
+import io.latchkey.server.api.draft.DraftList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The readable drafts of a namespace before a save, for reporting its effect on them. */
-record EarlierDrafts(List<JsonNode> drafts) {
+record EarlierDrafts(List<DraftInfo> drafts) {
     static EarlierDrafts read(ApiClient client, KeyName name) throws InterruptedException {
         try {
-            return new EarlierDrafts(client.get(name.namespaceApiPath() + "/drafts")
-                    .path("drafts")
-                    .valueStream()
+            return new EarlierDrafts(client.get(name.namespaceApiPath() + "/drafts", DraftList.class).drafts().stream()
+                    .map(DraftList.Entry::draft)
                     .toList());
         } catch (CliException e) {
             // Saving requires neither an existing namespace nor read permission.
@@ -29,40 +29,38 @@ record EarlierDrafts(List<JsonNode> drafts) {
     }
 
     /** Describes the work that the saved draft has replaced. */
-    List<String> lossesBy(JsonNode saved) {
+    List<String> lossesBy(DraftInfo saved) {
         List<String> losses = new ArrayList<>();
-        sharing("key", saved).forEach(replaced -> {
-            if (!replaced.path("author").equals(saved.path("author"))) {
-                losses.add("WARNING: replaced the draft by "
-                        + replaced.path("author").asText());
+        drafts.stream().filter(draft -> draft.key().equals(saved.key())).forEach(replaced -> {
+            if (!replaced.author().equals(saved.author())) {
+                losses.add("WARNING: replaced the draft by " + replaced.author());
             }
             if (hasTargets(replaced) && !hasTargets(saved)) {
                 losses.add(
                         "WARNING: removed the draft's start time, rollout plan or gray release rules; to keep them, save it again with their options");
             }
         });
-        sharing("request", saved)
-                .filter(draft -> draft.hasNonNull("approvedBy"))
+        sameRequest(saved)
+                .flatMap(draft -> Stream.ofNullable(draft.review().approvedBy()))
                 .findFirst()
-                .ifPresent(draft -> losses.add(
-                        "cleared the approval of " + draft.path("approvedBy").asText()));
+                .ifPresent(approvers -> losses.add("cleared the approval of " + approvers));
         return losses;
     }
 
     /** Returns the keys of the saved draft's review request, as shell arguments. */
-    String requestKeys(JsonNode saved) {
-        return Stream.concat(Stream.of(saved), sharing("request", saved))
-                .map(draft -> KeyName.shellQuote(draft.path("key").asText()))
+    String requestKeys(DraftInfo saved) {
+        return Stream.concat(Stream.of(saved), sameRequest(saved))
+                .map(draft -> KeyName.shellQuote(draft.key()))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }
 
-    private Stream<JsonNode> sharing(String field, JsonNode saved) {
+    private Stream<DraftInfo> sameRequest(DraftInfo saved) {
         return drafts.stream()
-                .filter(draft -> draft.has(field) && draft.path(field).equals(saved.path(field)));
+                .filter(draft -> draft.review().request().equals(saved.review().request()));
     }
 
-    private static boolean hasTargets(JsonNode draft) {
-        return draft.hasNonNull("plan") || draft.hasNonNull("first");
+    private static boolean hasTargets(DraftInfo draft) {
+        return draft.plan() != null || draft.first() != null;
     }
 }

@@ -1,9 +1,8 @@
 package io.latchkey.cli.config.gray;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
+import io.latchkey.server.api.config.Audience;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -41,16 +40,14 @@ public final class AudienceOptions {
         return !labels.isEmpty() || !addresses.isEmpty() || !instances.isEmpty() || percent != ALL;
     }
 
-    public ObjectNode addTo(ObjectNode body) {
+    /** @throws CliException if no option was given */
+    public Audience audience() {
         if (!areGiven()) {
             throw new CliException(
                     ExitCode.USAGE,
                     "select instances with --instance, --label, --address, or --percent below 100; to publish to all instances, use"
                             + " 'latchkey put' or 'latchkey gray promote'");
         }
-        body.set("labels", Json.tree(labels));
-        body.set("addresses", Json.tree(addresses));
-        body.set("instances", Json.tree(instances));
-        return body.put("percent", percent);
+        return new Audience(labels, addresses, instances, percent);
     }
 }

@@ -2,7 +2,6 @@ package io.latchkey.cli.config.gray;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryCommand;
 import io.latchkey.cli.config.delivery.DeliveryWait;
@@ -21,8 +20,16 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.ValueOutput;
+import io.latchkey.server.api.config.Audience;
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.gray.AudienceRequest;
+import io.latchkey.server.api.gray.GrayRequest;
+import io.latchkey.server.api.gray.PromotionRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,11 +147,10 @@ public final class GrayCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             delivery.validate();
             KeyName name = value.key();
-            ObjectNode body =
-                    signature.attribution().body().put("priority", priority).put("dryRun", dryRun);
-            audience.addTo(body);
+            Audience rules = audience.audience();
             KeyChange change = new KeyChange(name.key(), value.read(context().stdin()), null);
-            body.putArray("changes").add(change.json());
+            GrayRequest body = new GrayRequest(
+                    signature.attribution().signature(), rules, priority, List.of(change.message()), dryRun, "");
             PlanPreview.readDocuments(client(), name, List.of(change))
                     .noteExistingDocuments(signature.values(), this::printNote);
             JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/gray", check.headers(), body);
@@ -198,7 +204,7 @@ public final class GrayCommand extends CommandGroup {
             KeyName name = KeyName.parsePrefix(namespace);
             String path = name.namespaceApiPath() + "/gray/" + number;
             Map<String, String> headers = signature.attribution().headers();
-            ObjectNode rules = audience.addTo(ApiClient.object());
+            AudienceRequest rules = new AudienceRequest(audience.audience(), null);
             ApiClient client = client();
             JsonNode before = status(client, namespace, number, this::printNote);
             JsonNode answer = client.sendJson("PUT", path, headers, rules);
@@ -251,7 +257,7 @@ public final class GrayCommand extends CommandGroup {
             return status(client(), namespace, number, this::printNote);
         }
 
-        final CommandResult result(@Nullable JsonNode release, String outcome) {
+        final CommandResult result(@Nullable ReleaseOutcome release, String outcome) {
             return new CommandResult(release, namespace + " gray release " + number + " " + outcome);
         }
     }
@@ -276,26 +282,23 @@ public final class GrayCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             delivery.validate();
-            JsonNode release = promote(path());
+            ReleaseOutcome release = promote(path());
             return delivery.after(
                     result(release, "promoted to all instances; " + Publisher.outcome(release)),
                     this::print,
                     client(),
-                    List.of(AwaitedChange.ofResponse(namespace(), List.of(), release)));
+                    List.of(AwaitedChange.ofResponse(namespace(), List.of(), Json.tree(release))));
         }
 
-        private JsonNode promote(String path) throws InterruptedException {
-            ObjectNode body = signature.attribution().body();
-            if (force) {
-                body.put("force", true);
-            }
+        private ReleaseOutcome promote(String path) throws InterruptedException {
+            PromotionRequest body = new PromotionRequest(signature.attribution().signature(), Map.of(), force);
             connectedClients(currentStatus())
                     .filter(client -> client.path("state").asText().equals("refused"))
                     .forEach(client -> printNote("WARNING: " + DeliveryCommand.name(client)
                             + " has rejected this gray release (" + DeliveryCommand.stateWithReason(client) + ")"));
             try {
-                JsonNode release = client().sendJson("POST", path + "/promote", body);
-                ForceOption.printWarnings(release, this::printNote);
+                ReleaseOutcome release = client().send("POST", path + "/promote", body, ReleaseOutcome.class);
+                ForceOption.printWarnings(release.warnings(), this::printNote);
                 return release;
             } catch (CliException e) {
                 if (e.exitCode() == ExitCode.CONFLICT && !asJson()) {
@@ -316,7 +319,11 @@ public final class GrayCommand extends CommandGroup {
                     String label = key + " version " + live.path("version").asText() + " by " + by.strip();
                     if (signature.values().isShown()) {
                         String gray = key + " gray release " + path.substring(path.lastIndexOf('/') + 1);
-                        ValueFormatter.diff(label, live, gray, change.path("after"))
+                        ValueFormatter.diff(
+                                        label,
+                                        Json.bind(live, EncodedValue.class),
+                                        gray,
+                                        Json.bind(change.path("after"), EncodedValue.class))
                                 .forEach(out()::println);
                     } else {
                         out().println(label + "; to compare the values, add " + ValueOutput.FLAG);
@@ -333,7 +340,7 @@ public final class GrayCommand extends CommandGroup {
     static final class Abort extends EndGray {
         @Override
         protected CommandResult execute() throws InterruptedException {
-            client().send("DELETE", path(), signature.attribution().headers(), null);
+            client().send("DELETE", path(), signature.attribution().headers(), null, NoContent.class);
             return result(null, "aborted; its instances revert to the published values");
         }
     }

@@ -3,6 +3,7 @@ package io.latchkey.cli.config.publish;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.Signature;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,10 @@ public record Attribution(String author, String comment, boolean override) {
 
     public Attribution withOverride(boolean other) {
         return new Attribution(author, comment, other);
+    }
+
+    public Signature signature() {
+        return new Signature(author, comment, override);
     }
 
     /** Returns a new request body with these fields. */

@@ -1,13 +1,16 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
-import java.util.List;
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.config.NamespaceOptions;
+import io.latchkey.server.api.config.PublicationPlan;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -133,55 +136,48 @@ public final class NamespaceCommand extends KeyCommand {
         }
         steps.validate();
         String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/settings";
-        JsonNode settings = client().get(path);
-        ObjectNode wanted = settings.deepCopy();
-        set(wanted, "description", description);
-        set(wanted, "color", color);
-        set(wanted, "review", review);
-        set(wanted, "reviewOverlays", overlays);
-        set(wanted, "releases", releases);
-        set(wanted, "releaseDays", releaseDays);
-        set(wanted, "revisions", versions);
-        set(wanted, "revisionDays", versionDays);
-        set(wanted, "nodes", nodes);
-        set(wanted, "bytes", bytes);
-        set(wanted, "auditReads", auditReads);
-        set(wanted, NamespacePlan.REQUIRED, rolloutRequired);
-        set(wanted, "rolloutOverlays", rolloutOverlays);
-        if (steps.areGiven()) {
-            wanted.set(
-                    NamespacePlan.PLAN,
-                    steps.applyTo(new NamespacePlan(settings, false).plan(NamespacePlan.PLAN))
-                            .json());
-        } else if (noPlan && settings.has(NamespacePlan.PLAN)) {
-            wanted.putNull(NamespacePlan.PLAN);
-        }
-        if (!wanted.equals(settings)) {
-            if (override) {
-                wanted.put("override", true).put("comment", comment);
-            }
-            settings = client().sendJson("PUT", path, wanted);
-            if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {
+        NamespaceOptions settings = client().get(path, NamespaceOptions.class);
+        if (!merge(settings, changes(settings, false)).equals(settings)) {
+            settings = client().send("PUT", path, merge(settings, changes(settings, override)), NamespaceOptions.class);
+            if (settings.status() != null && !"".equals(settings.status().reviewEndAskedBy())) {
                 printNote("reviews stay enabled until a second administrator of " + namespace
                         + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
         Table table = new Table("SETTING", "VALUE");
-        settings.properties().stream()
-                .filter(each -> !each.getKey()
-                        .equals("version")) // The version only guards against overwriting a concurrent update.
-                .forEach(each -> table.row(
-                        each.getKey(),
-                        List.of(NamespacePlan.PLAN, NamespacePlan.INHERITED_PLAN)
-                                        .contains(each.getKey())
-                                ? RolloutPlan.of(each.getValue()).describe()
-                                : each.getValue().asText()));
+        Map<String, @Nullable Object> fields = MessageType.members(settings);
+        fields.remove("version"); // The version only guards against overwriting a concurrent update.
+        fields.forEach((name, value) -> table.row(
+                name,
+                value instanceof PublicationPlan plan ? RolloutPlan.of(plan).describe() : String.valueOf(value)));
         return new CommandResult(settings, table);
     }
 
-    private static void set(ObjectNode settings, String name, @Nullable Object value) {
-        if (value != null) {
-            settings.set(name, Json.tree(value));
-        }
+    /** Merges the documents, so that the request does not reset a setting that only a newer server knows. */
+    private static NamespaceOptions merge(NamespaceOptions current, NamespaceOptions changes) {
+        ObjectNode merged = Json.tree(current).deepCopy();
+        return Json.bind(merged.setAll((ObjectNode) Json.tree(changes)), NamespaceOptions.class);
+    }
+
+    /** Returns only the settings that the options change. */
+    private NamespaceOptions changes(NamespaceOptions current, boolean overrides) {
+        Optional<PublicationPlan> plan = steps.areGiven()
+                ? Optional.of(steps.applyTo(new NamespacePlan(current, false).ownPlan())
+                        .message())
+                : noPlan && current.rolloutPlan() != null ? Optional.empty() : null;
+        return new NamespaceOptions(
+                description,
+                color,
+                review,
+                overlays,
+                new NamespaceOptions.Limits(releases, releaseDays, versions, versionDays, nodes, bytes),
+                auditReads,
+                plan,
+                rolloutOverlays,
+                rolloutRequired,
+                null,
+                null,
+                overrides,
+                overrides ? comment : null);
     }
 }

@@ -1,12 +1,13 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.NamespaceList;
+import io.latchkey.server.api.config.NamespaceOptions;
+import io.latchkey.server.api.config.PublicationPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +15,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settings the namespace's settings, or null if it does not exist or the user may only write to it
  */
-record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
-    static final String PLAN = "rolloutPlan";
-    static final String REQUIRED = "rolloutRequired";
-    static final String INHERITED_PLAN = "inheritedRolloutPlan";
+record NamespacePlan(@Nullable NamespaceOptions settings, boolean notFound) {
 
     static NamespacePlan read(ApiClient client, KeyName namespace) throws InterruptedException {
         try {
-            return new NamespacePlan(client.get(namespace.namespaceApiPath() + "/settings"), false);
+            return new NamespacePlan(
+                    client.get(namespace.namespaceApiPath() + "/settings", NamespaceOptions.class), false);
         } catch (CliException e) {
             // The server still enforces a required rollout, and denies the write if the credential is invalid.
             if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
@@ -35,30 +34,42 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
     boolean isAbsent(ApiClient client, KeyName namespace) throws InterruptedException {
         return notFound
                 || (isRequired()
-                        && !Table.texts(client.get("/namespaces").path("namespaces"), "name")
-                                .contains(namespace.namespace()));
+                        && client.get("/namespaces", NamespaceList.class).namespaces().stream()
+                                .noneMatch(each -> each.name().equals(namespace.namespace())));
     }
 
     /** Returns whether a rollout is the default way to publish. */
     boolean isDefault() {
-        return isRequired() || (settings != null && settings.has(PLAN));
+        return isRequired() || own() != null;
     }
 
     boolean isRequired() {
-        return isInherited() || (settings != null && settings.path(REQUIRED).asBoolean());
+        return inherited() != null || (settings != null && Boolean.TRUE.equals(settings.rolloutRequired()));
     }
 
     /** Returns the plan of a rollout that specifies none. */
     RolloutPlan plan() {
-        return plan(isInherited() ? INHERITED_PLAN : PLAN);
+        return inherited() instanceof NamespaceOptions.Status base ? orBuiltIn(base.inheritedRolloutPlan()) : ownPlan();
     }
 
-    RolloutPlan plan(String field) {
-        return settings != null && settings.has(field) ? RolloutPlan.of(settings.path(field)) : RolloutPlan.BUILT_IN;
+    /** Like {@link #plan}, but ignores an inherited requirement. */
+    RolloutPlan ownPlan() {
+        return orBuiltIn(own());
     }
 
-    /** Returns whether this is an overlay that the requirement of another namespace covers. */
-    private boolean isInherited() {
-        return settings != null && settings.has("rolloutRequiredBecauseOf");
+    private @Nullable PublicationPlan own() {
+        return settings == null || settings.rolloutPlan() == null
+                ? null
+                : settings.rolloutPlan().orElse(null);
+    }
+
+    private static RolloutPlan orBuiltIn(@Nullable PublicationPlan plan) {
+        return plan == null ? RolloutPlan.BUILT_IN : RolloutPlan.of(plan);
+    }
+
+    /** Returns null unless this is an overlay that the requirement of another namespace covers. */
+    private NamespaceOptions.@Nullable Status inherited() {
+        NamespaceOptions.Status status = settings == null ? null : settings.status();
+        return status == null || status.rolloutRequiredBecauseOf() == null ? null : status;
     }
 }

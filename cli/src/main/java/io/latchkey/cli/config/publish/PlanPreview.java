@@ -161,7 +161,7 @@ public record PlanPreview(String namespace, List<Row> rows) {
                     .put("key", row.step().key())
                     .put("version", row.step().version());
             if (row.properties() != null) {
-                change.set("properties", Json.tree(row.properties().toMap()));
+                change.set("properties", Json.tree(row.properties()));
             }
             PropertyDiff.Change plain = values.isRequested() ? row.plainValues() : null;
             if (plain != null) {

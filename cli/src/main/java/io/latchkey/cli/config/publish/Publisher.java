@@ -11,8 +11,12 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ValueOutput;
+import io.latchkey.server.api.config.KeyVersion;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.config.WrittenKey;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -139,34 +143,40 @@ public record Publisher(
         Map<String, String> headers = by.headers(change.ifVersion());
         byte[] value = change.value();
         if (value == null) {
-            return new CommandResult(client.send("DELETE", name.apiPath("keys"), headers, null), name + " deleted");
+            return new CommandResult(
+                    client.sendBytes("DELETE", name.apiPath("keys"), headers, null, KeyVersion.class),
+                    name + " deleted");
         }
         headers.putAll(force.headers());
         headers.put(
                 "Content-Type",
                 ValueFormatter.text(value) != null ? "text/plain; charset=utf-8" : "application/octet-stream");
-        JsonNode response = client.send("PUT", name.apiPath("keys"), headers, value);
-        ForceOption.printWarnings(response, notes);
+        WrittenKey written = client.sendBytes("PUT", name.apiPath("keys"), headers, value, WrittenKey.class);
+        ForceOption.printWarnings(written.warnings(), notes);
         return new CommandResult(
-                response, name + " version " + response.path("version").asText());
+                written, name + " version " + written.change().revision().version());
     }
 
     /** Describes the response to a release request. */
     public static String outcome(JsonNode response) {
-        String namespace = response.path("namespace").asText();
-        int changed = response.path("changed").asInt();
-        if (response.has("rollout")) {
-            String rollout = response.path("rollout").asText();
+        return outcome(Json.bind(response, ReleaseOutcome.class));
+    }
+
+    public static String outcome(ReleaseOutcome response) {
+        String namespace = response.namespace();
+        int changed = response.changed();
+        int rollout = response.deferral().rollout();
+        int gray = response.deferral().gray();
+        if (rollout != 0) {
             return namespace + " rollout " + rollout + " created; follow it with: latchkey rollout status " + namespace
                     + " " + rollout + " --follow";
-        } else if (response.has("gray")) {
-            String gray = response.path("gray").asText();
+        } else if (gray != 0) {
             return namespace + " gray release " + gray
                     + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;
         }
         return changed == 0
                 ? namespace + ": already up to date, nothing was changed"
-                : namespace + " release " + response.path("number").asText() + ", " + changed
-                        + (changed == 1 ? " key" : " keys") + " changed";
+                : namespace + " release " + response.number() + ", " + changed + (changed == 1 ? " key" : " keys")
+                        + " changed";
     }
 }

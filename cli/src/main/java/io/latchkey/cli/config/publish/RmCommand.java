@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
@@ -13,10 +12,11 @@ import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
+import io.latchkey.server.api.config.NamespaceDeletionPreview;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,13 +82,7 @@ public final class RmCommand extends KeyCommand {
         }
         KeyName name = namespace ? KeyName.parsePrefix(key) : KeyName.parse(key);
         if (namespace) {
-            return new CommandResult(
-                    client().send(
-                                    "DELETE",
-                                    name.namespaceApiPath(),
-                                    signature.attribution().headers(),
-                                    null),
-                    name + " deleted");
+            return new CommandResult(deleteNamespace(name, ""), name + " deleted");
         }
         List<KeyChange> deletion = List.of(new KeyChange(name.key(), null, condition.expected()));
         Publisher publisher = publisher(humanOutput());
@@ -100,7 +94,16 @@ public final class RmCommand extends KeyCommand {
         publisher.noteProperties(request);
         CommandResult result = publisher.submit(request, rollouts.detaches());
         return publisher.awaitDelivery(
-                request, plan == null ? new CommandResult(result.json(), name + " deleted") : result, this::print);
+                request, plan == null ? new CommandResult(result.message(), name + " deleted") : result, this::print);
+    }
+
+    private NoContent deleteNamespace(KeyName name, String query) throws InterruptedException {
+        return client().send(
+                        "DELETE",
+                        name.namespaceApiPath() + query,
+                        signature.attribution().headers(),
+                        null,
+                        NoContent.class);
     }
 
     private Publisher publisher(PrintWriter out) {
@@ -129,12 +132,15 @@ public final class RmCommand extends KeyCommand {
         String what = counted(keys, "key");
         PreflightReport report = PreflightReport.NONE;
         if (namespace) { // Also checks that the namespace may be deleted, before its keys are.
-            JsonNode more =
-                    client.send("DELETE", name.namespaceApiPath() + WITH_SETTINGS + "&dryRun=true", Map.of(), null);
+            NamespaceDeletionPreview more = client.send(
+                    "DELETE",
+                    name.namespaceApiPath() + WITH_SETTINGS + "&dryRun=true",
+                    null,
+                    NamespaceDeletionPreview.class);
             what = "the namespace " + name + " with " + what + ", "
-                    + counted(more.path("drafts").asInt(), "draft") + ", "
-                    + counted(more.path("gray").asInt(), "gray release") + " and its settings";
-            if (more.path("replacesEarlier").asBoolean()) {
+                    + counted(more.drafts(), "draft") + ", "
+                    + counted(more.gray(), "gray release") + " and its settings";
+            if (more.replacesEarlier()) {
                 report = PreflightReport.irreversibleBecause(
                         name
                                 + ": the retained settings, drafts and gray releases of an earlier namespace with this name are discarded");
@@ -183,11 +189,7 @@ public final class RmCommand extends KeyCommand {
         @Nullable String back = run.undoCommand(done);
         if (namespace && !run.dryRun()) {
             try {
-                client().send(
-                                "DELETE",
-                                plan.to().namespaceApiPath() + WITH_SETTINGS,
-                                signature.attribution().headers(),
-                                null);
+                deleteNamespace(plan.to(), WITH_SETTINGS);
             } catch (CliException e) {
                 throw new CliException(
                         e.exitCode(),

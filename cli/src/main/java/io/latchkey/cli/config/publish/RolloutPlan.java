@@ -3,6 +3,8 @@ package io.latchkey.cli.config.publish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.Json;
+import io.latchkey.server.api.config.PublicationPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +36,15 @@ public record RolloutPlan(
                 Rollout.texts(json.path("exclude")),
                 json.path("allowUnverified").asBoolean() ? true : null,
                 json.has("at") ? Instant.parse(json.path("at").asText()) : null);
+    }
+
+    /** @param plan null for none */
+    public static RolloutPlan of(@Nullable PublicationPlan plan) {
+        return of(Json.tree(plan));
+    }
+
+    public PublicationPlan message() {
+        return Json.bind(json(), PublicationPlan.class);
     }
 
     public ObjectNode json() {

@@ -1,11 +1,11 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
 import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.KeyEntry;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +48,14 @@ public final class GetCommand extends KeyCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
         String query = at == null ? "" : "?at=" + KeyName.encode(at);
-        JsonNode answer = client().get(KeyName.parse(key).apiPath("keys") + query);
-        for (JsonNode gray : answer.path("activeGray")) {
-            printNote(ListGrayCommand.describe(gray) + " was active at that time");
+        KeyEntry answer = client().get(KeyName.parse(key).apiPath("keys") + query, KeyEntry.class);
+        if (answer.gray() != null) {
+            answer.gray()
+                    .activeGray()
+                    .forEach(gray -> printNote(ListGrayCommand.describe(gray) + " was active at that time"));
         }
         if (file != null) {
-            ValueFormatter.save(answer, file);
+            ValueFormatter.save(answer.content(), file);
         } else if (asJson()) {
             return new CommandResult(answer, List.of());
         } else if (exact) {
@@ -64,7 +66,7 @@ public final class GetCommand extends KeyCommand {
         return CommandResult.NONE;
     }
 
-    private String text(JsonNode answer) {
-        return ValueFormatter.text(answer, key, "latchkey get " + key + " --file FILE");
+    private String text(KeyEntry answer) {
+        return ValueFormatter.text(answer.content(), key, "latchkey get " + key + " --file FILE");
     }
 }

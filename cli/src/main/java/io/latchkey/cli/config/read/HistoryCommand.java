@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
@@ -8,6 +7,9 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.KeyHistory;
+import io.latchkey.server.api.config.KeyRevision;
+import io.latchkey.server.api.config.StoredVersion;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,49 +54,51 @@ public final class HistoryCommand extends ApiCommand {
             throw usageError("--file requires --version N");
         }
         if (version != null) {
-            JsonNode revision = revision(name, version);
+            StoredVersion revision = revision(name, version);
             return asJson() && file == null ? new CommandResult(revision, List.of()) : value(revision);
         } else if (!compared.isEmpty()) {
-            JsonNode before = revision(name, compared.get(0));
-            JsonNode after = revision(name, compared.get(1));
+            StoredVersion before = revision(name, compared.get(0));
+            StoredVersion after = revision(name, compared.get(1));
             ValueFormatter.diff(label(name, before), text(before), label(name, after), text(after))
                     .forEach(out()::println);
             return CommandResult.NONE;
         }
-        JsonNode answer = client().get(name.apiPath("history"));
-        return new CommandResult(
-                answer, Table.of("VERSION, KIND, TIME=timeMs, AUTHOR, COMMENT").rows(answer.path("revisions")));
+        KeyHistory history = client().get(name.apiPath("history"), KeyHistory.class);
+        Table table = new Table("VERSION", "KIND", "TIME", "AUTHOR", "COMMENT");
+        for (KeyRevision each : history.revisions()) {
+            table.row(
+                    Integer.toString(each.version()),
+                    each.kind(),
+                    Table.optionalTime(each.timeMs()),
+                    each.author(),
+                    each.comment());
+        }
+        return new CommandResult(history, table);
     }
 
-    private JsonNode revision(KeyName name, long version) throws InterruptedException {
-        return client().get(name.apiPath("history") + "?version=" + version);
+    private StoredVersion revision(KeyName name, long version) throws InterruptedException {
+        return client().get(name.apiPath("history") + "?version=" + version, StoredVersion.class);
     }
 
-    private CommandResult value(JsonNode revision) {
-        if (deleted(revision)) {
+    private CommandResult value(StoredVersion revision) {
+        if (revision.content().value() == null) {
             throw new CliException(
                     ExitCode.NOT_FOUND, "version " + version + " of " + key + " is a deletion and has no value");
         } else if (file == null) {
             printText(text(revision));
         } else {
-            ValueFormatter.save(revision, file);
+            ValueFormatter.save(revision.content(), file);
         }
         return CommandResult.NONE;
     }
 
-    private static boolean deleted(JsonNode revision) {
-        return revision.path("value").isNull();
+    private String text(StoredVersion revision) {
+        int number = revision.change().revision().version();
+        return ValueFormatter.text(
+                revision.content(), key, "latchkey history " + key + " --version " + number + " --file FILE");
     }
 
-    private String text(JsonNode revision) {
-        String number = revision.path("version").asText();
-        return deleted(revision)
-                ? ""
-                : ValueFormatter.text(
-                        revision, key, "latchkey history " + key + " --version " + number + " --file FILE");
-    }
-
-    private static String label(KeyName name, JsonNode revision) {
-        return name + " version " + revision.path("version").asText();
+    private static String label(KeyName name, StoredVersion revision) {
+        return name + " version " + revision.change().revision().version();
     }
 }

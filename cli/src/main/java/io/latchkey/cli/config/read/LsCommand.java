@@ -1,13 +1,13 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.DeletedKeyList;
+import io.latchkey.server.api.config.KeyList;
+import io.latchkey.server.api.config.KeyRevision;
+import io.latchkey.server.api.config.NamespaceList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,44 +44,60 @@ public final class LsCommand extends KeyCommand {
         if (deleted && prefix.isEmpty()) {
             throw usageError("--deleted requires a namespace: latchkey ls NAMESPACE --deleted");
         } else if (prefix.isEmpty()) {
-            JsonNode answer = client().get("/namespaces");
-            return new CommandResult(answer, names(answer.path("namespaces"), "name", "", namesOnly ? "/" : ""));
+            NamespaceList all = client().get("/namespaces", NamespaceList.class);
+            return new CommandResult(
+                    all,
+                    all.namespaces().stream()
+                            .map(each -> each.name() + (namesOnly ? "/" : ""))
+                            .toList());
         }
         KeyName wanted = KeyName.parsePrefix(prefix);
-        ObjectNode all = ApiClient.object();
-        ArrayNode found = all.putArray("keys");
-        String page = wanted.namespaceApiPath() + (deleted ? "/deleted?limit=" + DELETED_MAX : "/keys?limit=" + PAGE);
-        for (JsonNode key : client().getAll(page, "keys").path("keys")) {
-            if (key.path("key").asText().startsWith(wanted.key())) {
-                found.add(key);
-            }
-        }
-        String folder = wanted.namespace() + "/";
-        if (found.isEmpty() || (namesOnly && !deleted)) {
+        return deleted ? deletedKeys(wanted) : keys(wanted);
+    }
+
+    private CommandResult keys(KeyName wanted) throws InterruptedException {
+        List<KeyList.Key> found =
+                client().getAll(wanted.namespaceApiPath() + "/keys?limit=" + PAGE, KeyList.class).keys().stream()
+                        .filter(key -> key.key().startsWith(wanted.key()))
+                        .toList();
+        KeyList all = new KeyList(found, null);
+        if (found.isEmpty() || namesOnly) {
             if (!asJson()) {
-                names(found, "key", folder, "").forEach(out()::printlnExact);
+                found.forEach(key -> out().printlnExact(wanted.namespace() + "/" + key.key()));
             }
             return new CommandResult(all, List.of());
         }
-        String description = found.valueStream().anyMatch(key -> key.has("description")) ? ", DESCRIPTION" : "";
-        Table table = Table.of(
-                        deleted
-                                ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO"
-                                : "KEY, VERSION, CHANGED=timeMs" + description)
-                .with("KEY", key -> folder + key.path("key").asText());
-        if (deleted) {
-            table.with(
-                    "ROLLBACK TO",
-                    key -> key.path("restorable").asBoolean(true)
-                            ? Integer.toString(key.path("version").asInt() - 1)
-                            : "not retained");
+        // The table omits the cells that have no title.
+        Table table = found.stream().allMatch(key -> key.description().isEmpty())
+                ? new Table("KEY", "VERSION", "CHANGED")
+                : new Table("KEY", "VERSION", "CHANGED", "DESCRIPTION");
+        for (KeyList.Key key : found) {
+            table.row(
+                    wanted.namespace() + "/" + key.key(),
+                    Integer.toString(key.version()),
+                    Table.optionalTime(key.timeMs()),
+                    key.description());
         }
-        return new CommandResult(all, table.rows(found));
+        return new CommandResult(all, table);
     }
 
-    private static List<String> names(JsonNode list, String field, String before, String behind) {
-        return Table.texts(list, field).stream()
-                .map(name -> before + name + behind)
+    private CommandResult deletedKeys(KeyName wanted) throws InterruptedException {
+        List<DeletedKeyList.Deletion> found = client()
+                .getAll(wanted.namespaceApiPath() + "/deleted?limit=" + DELETED_MAX, DeletedKeyList.class)
+                .keys()
+                .stream()
+                .filter(key -> key.change().key().startsWith(wanted.key()))
                 .toList();
+        Table table = new Table("KEY", "DELETED", "AUTHOR", "COMMENT", "ROLLBACK TO");
+        for (DeletedKeyList.Deletion key : found) {
+            KeyRevision deletion = key.change().revision();
+            table.row(
+                    wanted.namespace() + "/" + key.change().key(),
+                    Table.optionalTime(deletion.timeMs()),
+                    deletion.author(),
+                    deletion.comment(),
+                    key.restorable() ? Integer.toString(deletion.version() - 1) : "not retained");
+        }
+        return new CommandResult(new DeletedKeyList(found, null), found.isEmpty() ? List.of() : table.lines());
     }
 }

@@ -1,12 +1,14 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CommandResult;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.config.GrayStep;
+import io.latchkey.server.api.config.ReleaseHead;
+import io.latchkey.server.api.config.ReleaseList;
+import io.latchkey.server.api.config.ReleasedKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -43,48 +45,55 @@ public final class ReleasesCommand extends KeyCommand {
     protected CommandResult execute() throws InterruptedException {
         String path =
                 KeyName.parsePrefix(namespace).namespaceApiPath() + "/releases?limit=" + limit + "&before=" + before;
-        JsonNode answer = client().get(path);
-        Table table = Table.of("RELEASE=number, KIND, TIME=timeMs, AUTHOR, COMMENT, KEYS")
-                .with("KIND", ReleasesCommand::kind)
-                .with("KEYS", ReleasesCommand::keys);
-        CommandResult result = new CommandResult(answer, table.rows(withGrayEvents(answer)));
-        return answer.has("next")
-                ? result.withNote("older releases exist; list them with --before "
-                        + answer.path("next").asText())
-                : result;
+        ReleaseList page = client().get(path, ReleaseList.class);
+        Table table = new Table("RELEASE", "KIND", "TIME", "AUTHOR", "COMMENT", "KEYS");
+        Stream.concat(
+                        page.releases().stream().map(ReleasesCommand::row),
+                        page.grayEvents().stream().map(ReleasesCommand::row))
+                .sorted(Comparator.comparingLong((Row row) -> Long.parseLong(row.zxid()))
+                        .reversed())
+                .forEach(row -> table.row(row.cells().toArray(String[]::new)));
+        CommandResult result = new CommandResult(page, table);
+        return page.next() == 0
+                ? result
+                : result.withNote("older releases exist; list them with --before " + page.next());
     }
 
-    /** Merges gray release events into the releases. They have no release number. */
-    private static JsonNode withGrayEvents(JsonNode page) {
-        Stream<JsonNode> events = page.path("grayEvents").valueStream().map(event -> {
-            ObjectNode row = event.deepCopy();
-            event.path("keys")
-                    .forEach(key -> row.withArrayProperty("changes").addObject().set("key", key));
-            return row.put("number", "-")
-                    .put(
-                            "kind",
-                            "GRAY " + event.path("number").asText() + " "
-                                    + event.path("action").asText().toUpperCase(Locale.ROOT));
-        });
-        return Json.mapper()
-                .createArrayNode()
-                .addAll(Stream.concat(page.path("releases").valueStream(), events)
-                        .sorted(Comparator.comparingLong(
-                                        (JsonNode row) -> row.path("zxid").asLong())
-                                .reversed())
-                        .toList());
+    private record Row(String zxid, List<String> cells) {}
+
+    private static Row row(ReleaseList.Summary release) {
+        ReleaseHead head = release.head();
+        // A rollback that bypassed review keeps the kind ROLLBACK, so the override is added to it.
+        boolean overridden =
+                !head.approval().overriddenBy().isEmpty() && !head.kind().equals("OVERRIDE");
+        return new Row(
+                head.zxid(),
+                List.of(
+                        Integer.toString(head.number()),
+                        head.kind() + (overridden ? "+OVERRIDE" : ""),
+                        Table.optionalTime(head.timeMs()),
+                        head.author(),
+                        head.comment(),
+                        keys(release.changes().stream().map(ReleasedKey::key).toList(), release.changed())));
     }
 
-    /** A rollback that bypassed review keeps the kind ROLLBACK, so the override is added to it. */
-    private static String kind(JsonNode release) {
-        String kind = release.path("kind").asText();
-        return release.has("overriddenBy") && !kind.equals("OVERRIDE") ? kind + "+OVERRIDE" : kind;
+    /** The step of a gray release has no release number. */
+    private static Row row(GrayStep step) {
+        GrayOverview gray = step.gray();
+        return new Row(
+                step.zxid(),
+                List.of(
+                        "-",
+                        "GRAY " + gray.number() + " " + step.action().toUpperCase(Locale.ROOT),
+                        Table.optionalTime(gray.timeMs()),
+                        gray.author(),
+                        gray.comment(),
+                        keys(gray.keys(), gray.changed())));
     }
 
-    private static String keys(JsonNode release) {
-        List<String> names = Table.texts(release.path("changes"), "key");
-        names = names.subList(0, Math.min(KEYS_SHOWN, names.size()));
-        int more = release.path("changed").asInt() - names.size();
+    private static String keys(List<String> first, int changed) {
+        List<String> names = first.subList(0, Math.min(KEYS_SHOWN, first.size()));
+        int more = changed - names.size();
         return String.join(", ", names) + (more > 0 ? " and " + more + " more" : "");
     }
 }

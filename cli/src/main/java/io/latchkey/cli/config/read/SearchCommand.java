@@ -1,10 +1,11 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.FoundKeys;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,17 +38,16 @@ public final class SearchCommand extends ApiCommand {
             throw usageError("--limit must be positive, but is " + limit);
         }
         String query = "/search?q=" + KeyName.encode(String.join(" ", words)) + "&limit=" + Math.min(PAGE_MAX, limit);
-        JsonNode all = client().getUpTo(limit, query, "found");
-        JsonNode found = all.path("found");
+        ApiClient.Listing<FoundKeys> all = client().getUpTo(limit, query, FoundKeys.class);
+        List<FoundKeys.Match> found = all.page().found();
         CommandResult answer = new CommandResult(
-                        all, found.valueStream().map(SearchCommand::line).toList())
+                        all, found.stream().map(SearchCommand::line).toList())
                 .with(found.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK);
-        return all.has("more") ? answer.withNote("more results may exist; raise --limit to see them") : answer;
+        return all.more() ? answer.withNote("more results may exist; raise --limit to see them") : answer;
     }
 
-    private static String line(JsonNode one) {
-        String key = one.path("namespace").asText() + "/" + one.path("key").asText();
-        int line = one.path("line").asInt();
-        return line == 0 ? key : key + ":" + line + ": " + one.path("text").asText();
+    private static String line(FoundKeys.Match match) {
+        String key = match.change().namespace() + "/" + match.change().key();
+        return match.line() == 0 ? key : key + ":" + match.line() + ": " + match.text();
     }
 }

@@ -1,11 +1,13 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.ApprovalNames;
+import io.latchkey.server.api.config.ReleaseDetail;
+import io.latchkey.server.api.config.ReleaseHead;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,44 +36,41 @@ public final class ShowReleaseCommand extends ApiCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
         KeyName name = KeyName.parsePrefix(namespace);
-        JsonNode release = client().get(name.namespaceApiPath() + "/releases/" + number);
-        String comment = release.path("comment").asText();
+        ReleaseDetail release = client().get(name.namespaceApiPath() + "/releases/" + number, ReleaseDetail.class);
+        ReleaseHead head = release.head();
         List<String> lines = new ArrayList<>();
-        lines.add("release " + number + " of " + name.namespace() + ", " + Table.time(release.path("timeMs")) + ", by "
-                + release.path("author").asText() + (comment.isEmpty() ? "" : ": " + comment));
-        if (release.has("draftedBy")) {
-            String approvers = Table.joined(release.path("approvedBy"));
-            lines.add("drafted by " + Table.joined(release.path("draftedBy"))
+        lines.add("release " + number + " of " + name.namespace() + ", " + Table.time(head.timeMs()) + ", by "
+                + head.author() + (head.comment().isEmpty() ? "" : ": " + head.comment()));
+        ApprovalNames approval = head.approval();
+        if (!approval.draftedBy().isEmpty()) {
+            String approvers = String.join(", ", approval.approvedBy());
+            lines.add("drafted by " + String.join(", ", approval.draftedBy())
                     + (approvers.isEmpty() ? "" : ", approved by " + approvers));
         }
-        if (release.has("overriddenBy")) {
-            lines.add((release.path("reviewBypassed").asBoolean(true) ? "review" : "rollout") + " bypassed by "
-                    + release.path("overriddenBy").asText());
+        if (!approval.overriddenBy().isEmpty()) {
+            lines.add((Boolean.FALSE.equals(approval.reviewBypassed()) ? "rollout" : "review") + " bypassed by "
+                    + approval.overriddenBy());
         }
-        for (JsonNode change : release.path("changes")) {
-            String key = name.namespace() + "/" + change.path("key").asText();
-            lines.addAll(difference(key, change.path("before"), change.path("after")));
+        for (ReleaseDetail.Difference each : release.changes()) {
+            lines.addAll(difference(name.namespace() + "/" + each.change().key(), each.before(), each.after()));
         }
         return new CommandResult(release, lines);
     }
 
-    private static List<String> difference(String key, JsonNode before, JsonNode after) {
-        return !ValueFormatter.binary(before)
-                        && !ValueFormatter.binary(after)
-                        && before.path("kept").asBoolean()
-                        && after.path("kept").asBoolean()
-                ? ValueFormatter.diff(label(key, before), before, label(key, after), after)
+    private static List<String> difference(String key, ReleaseDetail.Side before, ReleaseDetail.Side after) {
+        return !before.content().isBinary() && !after.content().isBinary() && before.kept() && after.kept()
+                ? ValueFormatter.diff(
+                        key + " version " + before.version(),
+                        before.content(),
+                        key + " version " + after.version(),
+                        after.content())
                 : List.of(key + ": " + describeValue(before) + " -> " + describeValue(after));
     }
 
-    private static String label(String key, JsonNode value) {
-        return key + " version " + value.path("version").asText();
-    }
-
-    private static String describeValue(JsonNode value) {
-        if (!value.path("kept").asBoolean()) {
-            return "version " + value.path("version").asText() + " (no longer retained)";
+    private static String describeValue(ReleaseDetail.Side value) {
+        if (!value.kept()) {
+            return "version " + value.version() + " (no longer retained)";
         }
-        return value.path("value").isNull() ? "no value" : ValueFormatter.bytes(value).length + " bytes";
+        return value.content().bytes() instanceof byte[] bytes ? bytes.length + " bytes" : "no value";
     }
 }

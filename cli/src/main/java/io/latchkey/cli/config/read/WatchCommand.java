@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
@@ -8,8 +7,11 @@ import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.KeyRevision;
+import io.latchkey.server.api.config.KeyVersion;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,34 +66,27 @@ public final class WatchCommand extends ApiCommand {
             printNote(ChangeStream.reason(event) + ": list the keys again");
             return true;
         }
-        JsonNode content = ChangeStream.content(event);
-        if (!content.path("key").asText().startsWith(wanted.key())) {
+        KeyVersion change = ChangeStream.content(event, KeyVersion.class);
+        if (!change.key().startsWith(wanted.key())) {
             return true;
         }
-        print(wanted.namespace(), event, content);
+        print(event, change);
         flushOrExit();
         return --count > 0;
     }
 
-    private void print(String namespace, Event event, JsonNode content) {
+    private void print(Event event, KeyVersion change) {
         if (asJson()) {
-            ObjectNode line = ApiClient.object();
-            line.put("id", event.id());
-            line.put("type", event.type());
-            if (content instanceof ObjectNode fields) {
-                line.setAll(fields);
-            }
-            printJsonLine(line);
+            printJsonLine(ApiClient.object()
+                    .put("id", event.id())
+                    .put("type", event.type())
+                    .setAll((ObjectNode) Json.tree(change)));
             return;
         }
-        String comment = content.path("comment").asText("");
-        String version = event.type().equals("delete")
-                ? ""
-                : " version " + content.path("version").asText();
-        String text = Table.time(content.path("timeMs")) + " " + event.type() + " " + namespace + "/"
-                + content.path("key").asText() + version + " "
-                + content.path("author").asText("")
-                + (comment.isEmpty() ? "" : " \"" + comment + "\"");
+        KeyRevision revision = change.revision();
+        String text = Table.time(revision.timeMs()) + " " + event.type() + " " + change.namespace() + "/" + change.key()
+                + (event.type().equals("delete") ? "" : " version " + revision.version()) + " " + revision.author()
+                + (revision.comment().isEmpty() ? "" : " \"" + revision.comment() + "\"");
         out().println(text.strip());
     }
 }

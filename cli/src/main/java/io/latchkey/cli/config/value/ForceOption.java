@@ -3,6 +3,7 @@ package io.latchkey.cli.config.value;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.migration.ApolloItems;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.server.api.config.Finding;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +49,10 @@ public final class ForceOption {
     }
 
     /** Prints the response's warnings about values that were accepted anyway. */
+    public static void printWarnings(List<Finding> warnings, Consumer<String> output) {
+        warnings.forEach(finding -> output.accept("WARNING: " + finding.message()));
+    }
+
     public static void printWarnings(JsonNode response, Consumer<String> output) {
         response.path("warnings")
                 .forEach(finding ->

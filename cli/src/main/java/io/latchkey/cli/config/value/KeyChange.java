@@ -1,7 +1,8 @@
 package io.latchkey.cli.config.value;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.Json;
+import io.latchkey.server.api.config.WantedChange;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyChange(
         String key, byte @Nullable [] value, @Nullable Long ifVersion) {
+    public WantedChange message() {
+        return WantedChange.of(key, value, ifVersion);
+    }
+
     public ObjectNode json() {
-        ObjectNode json = ApiClient.object().put("key", key);
-        if (value == null) {
-            json.put("delete", true);
-        } else {
-            putValue(json, value);
-        }
-        return ifVersion == null ? json : json.put("ifVersion", ifVersion);
+        return (ObjectNode) Json.tree(message());
     }
 
     /** Adds a value to a change, as text if possible. */

@@ -1,10 +1,14 @@
 package io.latchkey.cli.config.value;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.UnifiedDiffUtils;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.protocol.StrictText;
+import io.latchkey.server.api.config.EncodedValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -35,17 +39,17 @@ public final class ValueFormatter {
      * @param save the command to suggest for saving a binary value to a file
      * @throws CliException if the value is binary
      */
-    public static String text(JsonNode response, String name, String save) {
-        if (binary(response)) {
-            throw new CliException(
-                    name + " has a binary value of " + bytes(response).length + " bytes; save it with: " + save);
+    public static String text(EncodedValue value, String name, String save) {
+        if (value.isBinary()) {
+            throw new CliException(name + " has a binary value of " + requireNonNull(value.bytes()).length
+                    + " bytes; save it with: " + save);
         }
-        return response.path("value").asText();
+        return requireNonNullElse(value.value(), "");
     }
 
-    public static void save(JsonNode response, Path file) {
+    public static void save(EncodedValue value, Path file) {
         try {
-            OwnerOnlyFiles.write(file, bytes(response));
+            OwnerOnlyFiles.write(file, requireNonNull(value.bytes()));
         } catch (NoSuchFileException e) {
             throw new CliException("cannot write " + file + ": the directory does not exist");
         } catch (IOException e) {
@@ -68,16 +72,12 @@ public final class ValueFormatter {
     }
 
     /** Returns the unified diff of two API values, either of which may be absent. */
-    public static List<String> diff(String oldLabel, JsonNode old, String newLabel, JsonNode now) {
-        String before = old.path("value").isNull() ? NOTHING : oldLabel;
-        String after = now.path("value").isNull() ? NOTHING : newLabel;
-        return binary(old) || binary(now)
+    public static List<String> diff(String oldLabel, EncodedValue old, String newLabel, EncodedValue now) {
+        String before = old.value() == null ? NOTHING : oldLabel;
+        String after = now.value() == null ? NOTHING : newLabel;
+        return old.isBinary() || now.isBinary()
                 ? List.of("binary values " + before + " and " + after + " differ")
-                : diff(
-                        before,
-                        old.path("value").asText(""),
-                        after,
-                        now.path("value").asText(""));
+                : diff(before, requireNonNullElse(old.value(), ""), after, requireNonNullElse(now.value(), ""));
     }
 
     /** Returns a value as text, an empty string if it is absent, or null if it is binary. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.api.JsonField;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Document;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ public record PropertyDiff(
         int removed,
         int changed,
         int added,
-        int overridden,
+        @JsonField(omitEmpty = true) int overridden,
         List<Change> changes,
         @Nullable String problem) {
     static final int LISTED_MAX = 100;
@@ -63,20 +64,6 @@ public record PropertyDiff(
             @Nullable String overriddenBy) {
         Change(String name, String condition, @Nullable String before, @Nullable String after) {
             this(name, condition, before, after, null);
-        }
-
-        private Map<String, Object> toMap() {
-            Map<String, Object> json = new TreeMap<>(Map.of("name", name, "condition", condition));
-            if (before != null) {
-                json.put("before", before);
-            }
-            if (after != null) {
-                json.put("after", after);
-            }
-            if (overriddenBy != null) {
-                json.put("overriddenBy", overriddenBy);
-            }
-            return json;
         }
     }
 
@@ -247,26 +234,6 @@ public record PropertyDiff(
 
     private static int boundary(String text, int index) {
         return index > 0 && Character.isHighSurrogate(text.charAt(index - 1)) ? index - 1 : index;
-    }
-
-    /** Returns the JSON form that the HTTP API and the CLI share. */
-    public Map<String, Object> toMap() {
-        Map<String, Object> json = new TreeMap<>(Map.of(
-                "removed",
-                removed,
-                "changed",
-                changed,
-                "added",
-                added,
-                "changes",
-                changes.stream().map(Change::toMap).toList()));
-        if (overridden > 0) {
-            json.put("overridden", overridden);
-        }
-        if (problem != null) {
-            json.put("problem", problem);
-        }
-        return json;
     }
 
     /** Returns the number of changes that are not listed. */

@@ -2,6 +2,7 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.MessageType;
 import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.DeniedWriteAuditor;
@@ -217,7 +218,7 @@ public final class TimelineRoutes {
     private static Stream<JsonObject> grayEvents(AuthenticatedCaller caller, DataTree tree, String namespace) {
         return new GrayHistoryJson(tree, namespace, caller)
                 .events(0, Long.MAX_VALUE)
-                .map(event -> event.put("kind", "gray"));
+                .map(event -> new JsonObject(MessageType.members(event)).put("kind", "gray"));
     }
 
     private static List<String> readable(AuthenticatedCaller caller, String namespace, Release release) {

@@ -1,6 +1,7 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.protocol.DeliveryRemark;
+import io.latchkey.server.api.MessageType;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.Draft;
@@ -18,12 +19,14 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
 public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
     private static final String NAMESPACE = "namespace";
 
-    /** The maximum length of each list. */
+    /** The maximum length of each list, unless the request is for one namespace. */
     private static final int LISTED_MAX = 1_000;
 
     /** Supplies the rollouts that are active or have failed. */
@@ -68,15 +71,31 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                     new CrashAttention(loop.dependencies().deliveries(), caller).list(tree, wanted, loop.wallClockMs());
             Stream<JsonObject> gray =
                     config.namespaces().stream().filter(wanted).flatMap(name -> grayReleases(tree, caller, name));
-            return ApiResponse.ok(new JsonObject()
-                    .put(
-                            "rollouts",
-                            ApiJson.array(rollouts.list(tree, caller, wanted).limit(LISTED_MAX), each -> each))
-                    .put("crashes", ApiJson.array(crashes.limit(LISTED_MAX), each -> each))
-                    .put("grayReleases", ApiJson.array(gray.limit(LISTED_MAX), each -> each))
-                    .put("rejected", ApiJson.array(rejected.limit(LISTED_MAX), each -> each))
-                    .put("reviews", ApiJson.array(reviews.limit(LISTED_MAX), each -> each)));
+            Limiter limiter = new Limiter(only == null ? LISTED_MAX : Integer.MAX_VALUE, new TreeMap<>());
+            Function<JsonObject, String> namespace = each -> each.getString(NAMESPACE);
+            JsonObject json = new JsonObject()
+                    .put("rollouts", limiter.first(rollouts.list(tree, caller, wanted), namespace))
+                    .put("crashes", limiter.first(crashes, namespace))
+                    .put("grayReleases", limiter.first(gray, namespace))
+                    .put("rejected", limiter.first(rejected, namespace))
+                    .put("reviews", limiter.first(reviews, namespace));
+            return ApiResponse.ok(limiter.omitted().isEmpty() ? json : json.put("omitted", limiter.omitted()));
         });
+    }
+
+    /** Shortens lists, and counts the rest by namespace. */
+    private record Limiter(int limit, Map<String, Integer> omitted) {
+        <T> List<T> first(Stream<T> all, Function<T, String> namespace) {
+            List<T> first = new ArrayList<>();
+            all.forEachOrdered(each -> {
+                if (first.size() < limit) {
+                    first.addAll(ApiJson.list(List.of(each), same -> same)); // Charges the memory budget.
+                } else {
+                    omitted.merge(namespace.apply(each), 1, Integer::sum);
+                }
+            });
+            return first;
+        }
     }
 
     private static Stream<JsonObject> grayReleases(DataTree tree, AuthenticatedCaller caller, String namespace) {
@@ -122,10 +141,10 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                 .collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(drafts -> json.summary(drafts.stream()
+                .map(drafts -> new JsonObject(MessageType.members(json.summary(drafts.stream()
                                 .filter(json::isOutdated)
                                 .findFirst()
-                                .orElse(drafts.get(0)))
+                                .orElse(drafts.get(0)))))
                         .put("drafts", drafts.size()));
     }
 }

@@ -4,6 +4,17 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.api.config.ActiveGray;
+import io.latchkey.server.api.config.DeletedKeyList;
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.config.KeyHistory;
+import io.latchkey.server.api.config.KeyList;
+import io.latchkey.server.api.config.KeyRollbackRequest;
+import io.latchkey.server.api.config.NamespaceDeletionPreview;
+import io.latchkey.server.api.config.NamespaceInfo;
+import io.latchkey.server.api.config.NamespaceList;
+import io.latchkey.server.api.config.StoredVersion;
+import io.latchkey.server.api.config.WrittenKey;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.common.Cursor;
 import io.latchkey.server.config.ConfigFailureReason;
@@ -15,7 +26,9 @@ import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.server.config.draft.DraftStore;
+import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.namespace.NamespaceMetadataWrite;
 import io.latchkey.server.config.release.PointInTime;
 import io.latchkey.server.config.release.PointInTimeView;
@@ -27,12 +40,12 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -40,11 +53,9 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.RestoreMarker;
-import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +74,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
 
     private static final String RAW = "raw";
     private static final String VERSION = "version";
+    private static final String DRY_RUN = "dryRun";
     private static final int PAGE_KEYS = 100;
     private static final int PAGE_KEYS_MAX = 10_000;
     /** Equals the default number of deleted keys whose history is retained. */
@@ -83,7 +95,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                         RequiredPermission.namespace(Action.ADMINISTER),
                         this::deleteNamespace,
                         WITH_SETTINGS,
-                        ReleaseBody.DRY_RUN),
+                        DRY_RUN),
                 Endpoint.read(NAMESPACE + "/keys", RequiredPermission.someKeys(), this::listKeys, "limit", "after"),
                 Endpoint.read(
                         NAMESPACE + "/keys/{key}",
@@ -131,22 +143,19 @@ public record ConfigRoutes(HttpLoopContext loop) {
 
     private void listNamespaces(ApiRequest request) {
         loop.readInBackground(request, tree -> {
-            JsonArray names = ApiJson.array(
+            List<NamespaceInfo> names = ApiJson.list(
                     new ConfigTree(tree)
                             .namespaces().stream()
                                     .filter(name -> request.caller().canReadAnyUnder(Resource.namespace(name))),
                     name -> described(tree, name));
-            return ApiResponse.ok(new JsonObject().put("namespaces", names));
+            return ApiResponse.ok(new NamespaceList(names));
         });
     }
 
-    private static JsonObject described(DataTree tree, String name) {
+    private static NamespaceInfo described(DataTree tree, String name) {
         NamespaceSettings settings = NamespaceSettings.of(tree, name);
-        return new JsonObject()
-                .put("name", name)
-                .put("description", settings.description())
-                .put("color", settings.color())
-                .put("review", NamespaceSettings.reviewingNamespace(tree, name) != null);
+        boolean review = NamespaceSettings.reviewingNamespace(tree, name) != null;
+        return new NamespaceInfo(name, settings.description(), settings.color(), review, List.of());
     }
 
     private void createNamespace(ApiRequest request) {
@@ -154,8 +163,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         boolean mustBeNew = request.header("If-None-Match") != null;
         ConfigWriteService service = new ConfigWriteService(loop);
         Provenance by = ConfigWriteService.provenance(request, request.note(0));
-        Function<ConfigWriter.AppliedChange, ApiResponse> answer = done -> new ApiResponse(
-                done.before().hasNamespace(name) ? 200 : 201, Map.of(), new JsonObject().put("name", name));
+        Function<ConfigWriter.AppliedChange, ApiResponse> answer = done -> created(name, done, done.warnings());
         if (!withSettings(request)) {
             request.respond(service.apply(request, by, new ConfigWrite.CreateNamespace(name, mustBeNew), answer));
             return;
@@ -169,8 +177,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
                                 request,
                                 by,
                                 new NamespaceMetadataWrite.RestoreNamespace(name, mustBeNew, false),
-                                done -> ConfigWriteService.withWarnings(answer.apply(done), rejection.findings()))
+                                done -> created(name, done, rejection.findings()))
                         : Future.failedFuture(failure)));
+    }
+
+    private static ApiResponse created(String name, ConfigWriter.AppliedChange done, List<ValidationIssue> warnings) {
+        NamespaceInfo created = new NamespaceInfo(name, null, null, null, ConfigMessages.findings(warnings));
+        return new ApiResponse(done.before().hasNamespace(name) ? 200 : 201, Map.of(), created);
     }
 
     /** This ends or restarts gray releases, and so changes the values that applications receive. */
@@ -187,17 +200,17 @@ public record ConfigRoutes(HttpLoopContext loop) {
         boolean withSettings = withSettings(request);
         NamespaceMetadataWrite.RemoveNamespace removal =
                 new NamespaceMetadataWrite.RemoveNamespace(name, GrayReleaseStore::belongsToRollout);
-        if (!request.isTrue(ReleaseBody.DRY_RUN)) {
+        if (!request.isTrue(DRY_RUN)) {
             ConfigWrite write = withSettings ? removal : new ConfigWrite.DeleteNamespace(name);
             request.respond(deleteInBatches(request, write));
         } else if (withSettings) {
             loop.readInBackground(request, tree -> {
                 removal.archive(new ConfigTree(tree)); // Throws if the deletion is not possible.
-                return ApiResponse.ok(new JsonObject()
-                        .put("name", name)
-                        .put("replacesEarlier", removal.replacesEarlier(tree))
-                        .put("drafts", new DraftStore(tree, name).count())
-                        .put("gray", GrayReleaseStore.read(tree, name).size()));
+                return ApiResponse.ok(new NamespaceDeletionPreview(
+                        name,
+                        removal.replacesEarlier(tree),
+                        new DraftStore(tree, name).count(),
+                        GrayReleaseStore.read(tree, name).size()));
             });
         } else {
             throw ProblemException.badRequest("dryRun requires " + WITH_SETTINGS + "=true");
@@ -225,16 +238,11 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 throw namespaceNotFound(namespace);
             }
             KeyIndex.Page page = page(request.caller(), config, namespace, after, limit);
-            JsonPage keys = new JsonPage();
-            int listed = 0;
-            while (listed < page.keys().size()
-                    && keys.add(
-                            summary(config, new ConfigKey(namespace, page.keys().get(listed))))) {
-                listed++;
-            }
-            JsonObject json = new JsonObject().put("keys", keys.elements());
-            boolean more = page.more() || listed < page.keys().size();
-            return ApiResponse.ok(more ? json.put("next", page.keys().get(listed - 1)) : json);
+            Page<KeyList.Key> keys = Page.of(
+                    page.keys().stream(), limit, key -> key, key -> summary(config, new ConfigKey(namespace, key)));
+            return ApiResponse.ok(new KeyList(
+                    keys.elements(),
+                    keys.next() == null && page.more() ? page.keys().getLast() : keys.next()));
         });
     }
 
@@ -254,13 +262,14 @@ public record ConfigRoutes(HttpLoopContext loop) {
             Stream<KeyChange> rest = deleted.stream()
                     .filter(gone -> position.apply(gone).follows(after)
                             && request.caller().canReadKey(gone.key()));
-            return ApiResponse.ok(JsonPage.of("keys", rest, limit, position, gone -> deletion(config, gone)));
+            Page<DeletedKeyList.Deletion> page = Page.of(rest, limit, position, gone -> deletion(config, gone));
+            return ApiResponse.ok(new DeletedKeyList(page.elements(), page.next()));
         });
     }
 
-    private static JsonObject deletion(ConfigTree config, KeyChange gone) {
+    private static DeletedKeyList.Deletion deletion(ConfigTree config, KeyChange gone) {
         Revision deleted = config.revisionMetadata(gone.key(), gone.revision().version() - 1);
-        return ApiJson.change(gone.key(), gone.revision()).put("restorable", deleted != null);
+        return new DeletedKeyList.Deletion(ConfigMessages.version(gone.key(), gone.revision()), deleted != null);
     }
 
     /** Returns one page of the keys that the caller may read. */
@@ -287,20 +296,17 @@ public record ConfigRoutes(HttpLoopContext loop) {
         return new KeyIndex.Page(keys, false);
     }
 
-    private static JsonObject summary(ConfigTree config, ConfigKey key) {
-        JsonObject json = new JsonObject()
-                .put("key", key.key())
-                .put("version", config.version(key))
-                .mergeIn(DescriptionRoutes.field(config.tree(), key));
+    private static KeyList.Key summary(ConfigTree config, ConfigKey key) {
         Revision newest = config.newest(key);
-        if (newest != null) {
-            json.put("author", newest.author()).put("comment", newest.comment());
-        }
-        ZNode node = config.tree().node(key.path());
-        return node == null
-                ? json
-                : json.put("bytes", node.stat().dataLength())
-                        .put("timeMs", node.stat().mtime());
+        Stat stat = Objects.requireNonNull(config.tree().node(key.path())).stat();
+        return new KeyList.Key(
+                key.key(),
+                config.version(key),
+                new DescriptionStore(config.tree(), key.namespace()).get(key.key()),
+                newest == null ? null : newest.author(),
+                newest == null ? null : newest.comment(),
+                stat.dataLength(),
+                stat.mtime());
     }
 
     private void get(ApiRequest request) {
@@ -325,7 +331,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
                     ? ApiResponse.notModified(tag)
                     : raw
                             ? ApiResponse.value(tag, value)
-                            : ApiResponse.entry(tag, json(request, config, ApiJson.entry(entry, value), moment));
+                            : ApiResponse.entry(
+                                    tag, ConfigMessages.entry(entry, value, activeGray(request, config, moment)));
         };
         if (moment == null) {
             loop.read(request, read);
@@ -334,13 +341,12 @@ public record ConfigRoutes(HttpLoopContext loop) {
         }
     }
 
-    private static JsonObject json(
-            ApiRequest request, ConfigTree config, JsonObject json, @Nullable PointInTime moment) {
-        if (moment != null) {
-            new GrayHistoryJson(config.tree(), request.namespace(), request.caller())
-                    .addActiveAt(PointInTimeView.of(config, request.namespace(), moment), json);
-        }
-        return json;
+    private static @Nullable ActiveGray activeGray(
+            ApiRequest request, ConfigTree config, @Nullable PointInTime moment) {
+        return moment == null
+                ? null
+                : new GrayHistoryJson(config.tree(), request.namespace(), request.caller())
+                        .activeAt(PointInTimeView.of(config, request.namespace(), moment));
     }
 
     private static @Nullable ConfigKeyEntry historical(
@@ -361,11 +367,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private static ApiResponse written(ConfigWriter.AppliedChange done, ConfigKey key) {
         boolean created = !done.before().has(key);
         Revision revision = newest(done.after(), key);
-        // The response omits the value, which the client already has.
         Map<String, String> headers = Map.of("ETag", EntityTag.of(revision.version()));
         boolean changed = done.before().version(key) != revision.version();
         return new ApiResponse(
-                created ? 201 : 200, headers, ApiJson.change(key, revision).put("changed", changed));
+                created ? 201 : 200,
+                headers,
+                new WrittenKey(
+                        ConfigMessages.version(key, revision), changed, ConfigMessages.findings(done.warnings())));
     }
 
     private void delete(ApiRequest request) {
@@ -373,7 +381,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
         ConfigWrite write = new KeyWrite(key, null, request.condition());
         new ConfigWriteService(loop)
                 .applyAndRespond(
-                        request, write, done -> ApiResponse.ok(ApiJson.change(key, newest(done.after(), key))));
+                        request, write, done -> ApiResponse.ok(ConfigMessages.version(key, newest(done.after(), key))));
     }
 
     private static Revision newest(ConfigTree config, ConfigKey key) {
@@ -397,38 +405,30 @@ public record ConfigRoutes(HttpLoopContext loop) {
         });
     }
 
-    private static JsonObject revisions(ConfigTree config, ConfigKey key) {
+    private static KeyHistory revisions(ConfigTree config, ConfigKey key) {
         List<Revision> revisions = config.history(key);
         if (revisions.isEmpty() && config.get(key) == null) {
             throw keyNotFound(config, key);
         }
-        return new JsonObject()
-                .put("namespace", key.namespace())
-                .put("key", key.key())
-                .put("revisions", ApiJson.array(revisions, revision -> ApiJson.revision(revision)));
+        return new KeyHistory(key.namespace(), key.key(), ApiJson.list(revisions, ConfigMessages::revision));
     }
 
-    private static JsonObject revision(ConfigReader reader, ConfigTree config, ConfigKey key, int version) {
+    private static StoredVersion revision(ConfigReader reader, ConfigTree config, ConfigKey key, int version) {
         KeyChange stored = config.revision(key, version);
         if (stored == null) {
             throw ProblemException.notFound("version " + version + " of key '" + key.key()
                     + "' does not exist or is no longer retained; see the key's history for the available versions");
         }
-        return ApiJson.putBytes(ApiJson.change(key, stored.revision()), "value", reader.value(stored));
+        return new StoredVersion(ConfigMessages.version(key, stored.revision()), EncodedValue.of(reader.value(stored)));
     }
 
     private void rollback(ApiRequest request) {
         ConfigKey key = request.key();
-        JsonObject body = request.json();
-        if (!(body.getValue(VERSION) instanceof Integer version) || version < 1) {
-            throw ProblemException.badRequest(
-                    "the body must specify the version to restore, for example {\"version\": 1}");
-        }
-        Note note = request.signed(
-                ApiRequest.note(BodyFields.text(body, "author", ""), BodyFields.text(body, "comment", ""), version));
-        ConfigWrite write = new ConfigWrite.Rollback(key, version, request.condition());
-        request.respond(new ConfigWriteService(loop)
-                .apply(request, ConfigWriteService.provenance(request, body, note), write, done -> written(done, key)));
+        KeyRollbackRequest body = request.body(KeyRollbackRequest.class);
+        Provenance by = ConfigWriteService.provenance(
+                request, body.signature(), ReleaseBody.bodyNote(request, body.signature(), body.version()));
+        ConfigWrite write = new ConfigWrite.Rollback(key, body.version(), request.condition());
+        request.respond(new ConfigWriteService(loop).apply(request, by, write, done -> written(done, key)));
     }
 
     /** @throws ProblemException if there is no such namespace */

@@ -1,5 +1,9 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.config.Finding;
+import io.latchkey.server.api.config.Signature;
 import io.latchkey.server.change.ConfigChange;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.TraceContext;
@@ -10,10 +14,9 @@ import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.CanaryCheckedWrite;
 import io.latchkey.server.delivery.GrayRelease;
-import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.EndedRolloutReport;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -21,9 +24,10 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +39,16 @@ public record ConfigWriteService(HttpLoopContext loop) {
     /** Applies a change and responds, taking the author and comment from the headers. */
     void applyAndRespond(
             ApiRequest request, ConfigWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        applyAndRespond(request, new JsonObject(), write, answer);
+        applyAndRespond(request, Signature.NONE, write, answer);
     }
 
     /** Applies a change and responds, taking the author, comment and review bypass from the body. */
     public void applyAndRespond(
             ApiRequest request,
-            JsonObject body,
+            Signature signature,
             ConfigWrite write,
             Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        request.respond(apply(request, provenance(request, body), write, answer));
+        request.respond(apply(request, provenance(request, signature), write, answer));
     }
 
     /**
@@ -54,11 +58,11 @@ public record ConfigWriteService(HttpLoopContext loop) {
      */
     public void promoteAndRespond(
             ApiRequest request,
-            JsonObject body,
+            Signature signature,
             ConfigWrite write,
             Predicate<GrayRelease> promoted,
             Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        Provenance by = provenance(request, body);
+        Provenance by = provenance(request, signature);
         ConfigWrite checked =
                 new CanaryCheckedWrite(write, promoted, loop.dependencies().deliveries());
         request.respond(
@@ -95,19 +99,52 @@ public record ConfigWriteService(HttpLoopContext loop) {
                         ignored -> loop.reads().beforeExpose(loop.view().tree().zxid()));
     }
 
-    /** Checks the change without applying it. */
-    public Future<ApiResponse> dryRun(ApiRequest request, Provenance by, ConfigWrite write, JsonObject answer) {
+    /** Checks the change without applying it. The result has only the warnings that the caller may see. */
+    public Future<ConfigWriter.Preview> preview(ApiRequest request, Provenance by, ConfigWrite write) {
         loop.requireServing();
         return loop.renderRejection(loop.writer().preview(change(request, by, write)), request.caller(), write)
-                .map(preview -> {
-                    if (preview.reviewNeeded()) {
-                        answer.put("reviewNeeded", true);
-                    }
-                    if (preview.rolloutNeeded()) {
-                        answer.put("rolloutNeeded", true);
-                    }
-                    return withWarnings(ApiResponse.ok(answer), visible(request, write, preview.warnings()));
-                });
+                .map(preview -> new ConfigWriter.Preview(
+                        preview.reviewNeeded(), preview.rolloutNeeded(), visible(request, write, preview.warnings())));
+    }
+
+    // The methods with a JsonObject serve the routes that have no records yet.
+    public void applyAndRespond(
+            ApiRequest request,
+            JsonObject body,
+            ConfigWrite write,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        applyAndRespond(request, signature(body), write, answer);
+    }
+
+    public void promoteAndRespond(
+            ApiRequest request,
+            JsonObject body,
+            ConfigWrite write,
+            Predicate<GrayRelease> promoted,
+            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
+        promoteAndRespond(request, signature(body), write, promoted, answer);
+    }
+
+    public static Provenance provenance(ApiRequest request, JsonObject body) {
+        return provenance(request, signature(body));
+    }
+
+    private static Signature signature(JsonObject body) {
+        Map<String, Object> fields = new HashMap<>(body.getMap());
+        fields.keySet().retainAll(MessageType.of(Signature.class).fields().keySet());
+        return MessageReader.request(fields, Signature.class);
+    }
+
+    public Future<ApiResponse> dryRun(ApiRequest request, Provenance by, ConfigWrite write, JsonObject answer) {
+        return preview(request, by, write).map(preview -> {
+            if (preview.reviewNeeded()) {
+                answer.put("reviewNeeded", true);
+            }
+            if (preview.rolloutNeeded()) {
+                answer.put("rolloutNeeded", true);
+            }
+            return withWarnings(ApiResponse.ok(answer), preview.warnings());
+        });
     }
 
     private List<ValidationIssue> visible(ApiRequest request, ConfigWrite write, List<ValidationIssue> warnings) {
@@ -126,13 +163,13 @@ public record ConfigWriteService(HttpLoopContext loop) {
     }
 
     /** Returns the provenance of a request, with the author, comment and review bypass in its body. */
-    public static Provenance provenance(ApiRequest request, JsonObject body) {
-        return provenance(request, body, ReleaseBody.note(request, body));
+    public static Provenance provenance(ApiRequest request, Signature signature) {
+        return provenance(request, signature, ReleaseBody.note(request, signature));
     }
 
-    static Provenance provenance(ApiRequest request, JsonObject body, Note note) {
+    static Provenance provenance(ApiRequest request, Signature signature, Note note) {
         Provenance by = provenance(request, note);
-        if (!BodyFields.isTrue(body, ReleaseBody.OVERRIDE)) {
+        if (!signature.override()) {
             return by;
         } else if (by.comment().isBlank()) {
             request.require(Action.ADMINISTER, Resource.namespace(request.namespace())); // A reason would not help.
@@ -159,7 +196,7 @@ public record ConfigWriteService(HttpLoopContext loop) {
         if (findings.isEmpty() || reply.body() == null) {
             return reply;
         }
-        JsonArray warnings = ApiJson.array(findings, finding -> finding.json());
+        List<Finding> warnings = ConfigMessages.findings(findings);
         return new ApiResponse(reply.status(), reply.headers(), new JsonObject(reply.body()).put("warnings", warnings));
     }
 }

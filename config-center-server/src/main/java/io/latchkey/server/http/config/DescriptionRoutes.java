@@ -2,55 +2,41 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.config.DescriptionList;
+import io.latchkey.server.api.config.DescriptionRequest;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.server.config.description.DescriptionText;
 import io.latchkey.server.config.description.DescriptionWrite;
 import io.latchkey.server.config.write.ConfigWrite;
-import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
-import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the descriptions of keys. */
 public record DescriptionRoutes(HttpLoopContext loop) {
     private static final String DESCRIPTIONS = ConfigRoutes.NAMESPACE + "/descriptions";
-    private static final String CHANGES = "changes";
     private static final String KEY = "key";
-    private static final String DESCRIPTION = "description";
-    private static final String IF_DESCRIPTION = "ifDescription";
     private static final int PAGE_MAX = 2_000;
-    private static final int CHANGES_MAX = 200;
 
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.read(DESCRIPTIONS, RequiredPermission.someKeys(), this::list, KEY, "limit", "after"),
                 Endpoint.of(POST, DESCRIPTIONS, RequiredPermission.someKeys(Action.WRITE), this::describe)
                         .withBody(RequestBodyType.VALUES));
-    }
-
-    /** Returns an object with the description of a key that the caller may read, or an empty one if there is none. */
-    static JsonObject field(DataTree tree, ConfigKey key) {
-        String text = new DescriptionStore(tree, key.namespace()).get(key.key());
-        return text.isEmpty() ? new JsonObject() : JsonObject.of(DESCRIPTION, text);
     }
 
     private void list(ApiRequest request) {
@@ -64,16 +50,12 @@ public record DescriptionRoutes(HttpLoopContext loop) {
             Stream<String> described = only == null
                     ? store.keys()
                     : Stream.of(only.key()).filter(key -> !store.get(key).isEmpty());
-            List<String> keys = described
+            Stream<String> keys = described
                     .filter(key -> key.compareTo(after) > 0 && request.caller().canReadKey(namespace, key))
-                    .sorted()
-                    .limit(limit + 1L)
-                    .toList();
-            JsonObject page = JsonObject.of(
-                    "descriptions",
-                    ApiJson.array(
-                            keys.stream().limit(limit), key -> JsonObject.of(KEY, key, DESCRIPTION, store.get(key))));
-            return ApiResponse.ok(keys.size() > limit ? page.put("next", keys.get(limit - 1)) : page);
+                    .sorted();
+            Page<DescriptionList.Entry> page =
+                    Page.of(keys, limit, key -> key, key -> new DescriptionList.Entry(key, store.get(key)));
+            return ApiResponse.ok(new DescriptionList(page.elements(), page.next()));
         });
     }
 
@@ -99,13 +81,14 @@ public record DescriptionRoutes(HttpLoopContext loop) {
     }
 
     private static List<DescriptionWrite.Edit> edits(ApiRequest request) {
-        if (!(request.json(Set.of(CHANGES)).getValue(CHANGES) instanceof JsonArray changes)
-                || changes.isEmpty()
-                || changes.size() > CHANGES_MAX) {
-            throw ProblemException.badRequest("\"changes\" must be an array of 1 to " + CHANGES_MAX + " descriptions");
+        List<DescriptionRequest.Edit> changes =
+                request.body(DescriptionRequest.class).changes();
+        if (changes.isEmpty() || changes.size() > DescriptionRequest.CHANGES_MAX) {
+            throw ProblemException.badRequest(
+                    "\"changes\" must be an array of 1 to " + DescriptionRequest.CHANGES_MAX + " descriptions");
         }
         Map<String, DescriptionWrite.Edit> edits = new LinkedHashMap<>();
-        for (Object change : changes) {
+        for (DescriptionRequest.Edit change : changes) {
             DescriptionWrite.Edit edit = edit(request.namespace(), change);
             if (edits.put(edit.key(), edit) != null) {
                 throw ProblemException.badRequest("duplicate key '" + edit.key() + "'");
@@ -114,19 +97,13 @@ public record DescriptionRoutes(HttpLoopContext loop) {
         return List.copyOf(edits.values());
     }
 
-    private static DescriptionWrite.Edit edit(String namespace, @Nullable Object change) {
-        if (!(change instanceof JsonObject json) || !json.containsKey(DESCRIPTION)) {
-            throw ProblemException.badRequest("each element of \"changes\" must be an object such as"
-                    + " {\"key\": \"pool.max\", \"description\": \"Connections per instance\"}");
-        }
-        BodyFields.checkFields(json, Set.of(KEY, DESCRIPTION, IF_DESCRIPTION));
-        String key = ReleaseBody.key(namespace, BodyFields.text(json, KEY)).key();
-        String text = BodyFields.text(json, DESCRIPTION, "").strip();
+    private static DescriptionWrite.Edit edit(String namespace, DescriptionRequest.Edit change) {
+        String key = ReleaseBody.key(namespace, change.key()).key();
+        String text = change.description().strip();
         String problem = DescriptionText.validationError(text);
         if (problem != null) {
             throw ProblemException.badRequest("the description of key '" + key + "' " + problem);
         }
-        return new DescriptionWrite.Edit(
-                key, text, json.containsKey(IF_DESCRIPTION) ? BodyFields.text(json, IF_DESCRIPTION, "") : null);
+        return new DescriptionWrite.Edit(key, text, change.ifDescription());
     }
 }

@@ -1,18 +1,24 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.config.Finding;
+import io.latchkey.server.api.draft.DraftDetail;
+import io.latchkey.server.api.draft.DraftInfo;
+import io.latchkey.server.api.draft.FirstAudience;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftApprovals;
 import io.latchkey.server.config.draft.DraftReview;
 import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.config.draft.ReviewRequest;
-import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
@@ -37,7 +43,8 @@ final class DraftJson {
     private Map<String, ReviewRequest> requests = Map.of();
 
     /** @param actions null if the namespace does not require review, so that each draft has its own */
-    private record RequestState(JsonObject fields, @Nullable JsonArray actions) {}
+    private record RequestState(
+            DraftInfo.Review review, @Nullable List<String> actions) {}
 
     DraftJson(ConfigTree config, AuthenticatedCaller caller, long nowMs) {
         this.config = config;
@@ -53,42 +60,39 @@ final class DraftJson {
     }
 
     /** Omits the caller's actions. */
-    JsonObject receipt(Draft draft) {
-        int now = config.liveVersion(draft.key());
-        JsonObject json = new JsonObject()
-                .put("namespace", draft.key().namespace())
-                .put("key", draft.key().key())
-                .put("version", draft.version())
-                .put("request", draft.request())
-                .put("kind", draft.isDeletion() ? "DELETE" : "PUT")
-                .put("author", draft.author())
-                .put("comment", draft.comment())
-                .put("timeMs", draft.timeMs())
-                .put("base", draft.base())
-                .put("live", now)
-                .put("outdated", now != draft.base())
-                .mergeIn(state(draft).fields());
-        if (draft.startTime() != null) {
-            json.put("schedule", isMissed(draft) ? "missed" : "not-scheduled");
-        }
-        JsonObject plan = draft.plan();
-        if (plan != null) {
-            return json.put("plan", plan);
-        }
+    DraftInfo receipt(Draft draft, List<ValidationIssue> warnings) {
+        return describe(draft, null, ConfigMessages.findings(warnings));
+    }
+
+    DraftInfo summary(Draft draft) {
+        List<String> shared = state(draft).actions();
+        return describe(draft, shared == null ? writerActions(List.of(draft), false) : shared, List.of());
+    }
+
+    DraftDetail detail(Draft draft, ConfigReader reader) {
+        return new DraftDetail(
+                summary(draft), EncodedValue.of(reader.published(draft.key())), EncodedValue.of(reader.value(draft)));
+    }
+
+    private DraftInfo describe(Draft draft, @Nullable List<String> actions, List<Finding> warnings) {
         JsonObject audience = draft.audience();
-        return audience == null ? json : json.put("first", audience);
-    }
-
-    JsonObject summary(Draft draft) {
-        JsonArray shared = state(draft).actions();
-        return receipt(draft).put("actions", shared == null ? writerActions(List.of(draft), false) : shared);
-    }
-
-    /** Includes the proposed and the published value. */
-    JsonObject detail(Draft draft, ConfigReader reader) {
-        return summary(draft)
-                .put("before", ApiJson.value(reader.published(draft.key())))
-                .put("after", ApiJson.value(reader.value(draft)));
+        return new DraftInfo(
+                draft.key().namespace(),
+                draft.key().key(),
+                draft.version(),
+                draft.isDeletion() ? "DELETE" : "PUT",
+                draft.author(),
+                draft.comment(),
+                draft.timeMs(),
+                draft.base(),
+                config.liveVersion(draft.key()),
+                isOutdated(draft),
+                state(draft).review(),
+                draft.startTime() == null ? null : isMissed(draft) ? "missed" : "not-scheduled",
+                DraftPlans.describe(draft.plan()),
+                audience == null ? null : MessageReader.response(audience.getMap(), FirstAudience.class),
+                actions,
+                warnings);
     }
 
     private Map<String, ReviewRequest> requests(String namespace) {
@@ -116,61 +120,56 @@ final class DraftJson {
 
     private RequestState describe(ReviewRequest request, boolean reviewed) {
         DraftApprovals.Status status = approvals().status(request);
-        JsonObject fields = new JsonObject()
-                .put("requestDrafts", request.drafts().size())
-                .put("requestRevision", request.revision())
-                .put(
-                        "requestAuthors",
-                        new JsonArray(request.authors().stream()
-                                .map(Draft.Author::name)
-                                .distinct()
-                                .toList()))
-                .put("byProgram", status.byProgram())
-                .put("approvalsMissing", reviewed ? status.missing() : 0)
-                .put("approvedBy", status.missing() == 0 ? String.join(", ", status.approvers()) : null);
         DraftReview.Declined declined = request.declined();
-        if (declined != null) {
-            fields.put("declined", new JsonObject().put("by", declined.person()).put("comment", declined.reason()));
-        }
+        DraftInfo.Review review = new DraftInfo.Review(
+                request.id(),
+                request.drafts().size(),
+                request.revision(),
+                request.authors().stream().map(Draft.Author::name).distinct().toList(),
+                status.byProgram(),
+                reviewed ? status.missing() : 0,
+                status.missing() == 0 ? String.join(", ", status.approvers()) : null,
+                declined == null ? null : new DraftInfo.Declined(declined.person(), declined.reason()));
         return new RequestState(
-                fields,
+                review,
                 reviewed
-                        ? reviewerActions(request, status).addAll(writerActions(request.drafts(), status.missing() > 0))
+                        ? Stream.concat(
+                                        reviewerActions(request, status).stream(),
+                                        writerActions(request.drafts(), status.missing() > 0).stream())
+                                .toList()
                         : null);
     }
 
-    private JsonArray reviewerActions(ReviewRequest request, DraftApprovals.Status status) {
-        JsonArray actions = new JsonArray();
+    private List<String> reviewerActions(ReviewRequest request, DraftApprovals.Status status) {
         if (caller.identity().kind() != Identity.IdentityType.USER
                 || DraftRoutes.isProgram(caller)
                 || !approvals().mayReview(DraftRoutes.person(caller), request)
                 || request.authors().stream().map(Draft.Author::person).anyMatch(this::isCaller)) {
-            return actions;
+            return List.of();
         }
         if (status.missing() > 0
                 && areCurrent(request.drafts())
                 && status.approvers().stream().noneMatch(this::isCaller)) {
-            actions.add("approve");
+            return List.of("approve", "decline");
         }
-        return actions.add("decline");
+        return List.of("decline");
     }
 
     /** @param unit the drafts that can only be published together */
-    private JsonArray writerActions(List<Draft> unit, boolean waiting) {
-        JsonArray actions = new JsonArray();
+    private List<String> writerActions(List<Draft> unit, boolean waiting) {
         String namespace = unit.get(0).key().namespace();
         if (!unit.stream()
                 .allMatch(draft -> caller.isAllowed(
                         Action.WRITE, Resource.key(namespace, draft.key().key())))) {
-            return actions;
+            return List.of();
         }
         boolean current = areCurrent(unit);
         if (current && !waiting) {
-            actions.add("publish");
+            return List.of("publish", "discard");
         } else if (current && caller.isAllowed(Action.ADMINISTER, Resource.namespace(namespace))) {
-            actions.add("override");
+            return List.of("override", "discard");
         }
-        return actions.add("discard");
+        return List.of("discard");
     }
 
     private boolean areCurrent(List<Draft> drafts) {

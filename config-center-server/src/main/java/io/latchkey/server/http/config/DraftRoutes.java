@@ -4,6 +4,19 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.config.PublicationPlan;
+import io.latchkey.server.api.config.Signature;
+import io.latchkey.server.api.draft.ApprovalRequest;
+import io.latchkey.server.api.draft.ApprovalResult;
+import io.latchkey.server.api.draft.DeclineRequest;
+import io.latchkey.server.api.draft.DeclineResult;
+import io.latchkey.server.api.draft.DraftDetail;
+import io.latchkey.server.api.draft.DraftList;
+import io.latchkey.server.api.draft.DraftsRequest;
+import io.latchkey.server.api.draft.Editors;
+import io.latchkey.server.api.draft.FirstAudience;
+import io.latchkey.server.api.draft.ReviewedDraft;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
@@ -25,7 +38,7 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
@@ -38,15 +51,12 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +70,6 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String PLAN = "plan";
     private static final String REQUEST = "request";
     private static final String REQUEST_REVISION = "requestRevision";
-    private static final Set<String> OF_SAVE =
-            Set.of("changes", ReleaseBody.VERSIONS, FIRST, PLAN, ReleaseBody.AUTHOR, ReleaseBody.COMMENT);
     private static final int ANY = -1;
     private static final String EDITORS = ConfigRoutes.NAMESPACE + "/editors/{key}";
     private static final String WINDOW = "window";
@@ -88,12 +96,12 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                         POST,
                         ConfigRoutes.NAMESPACE + "/approvals",
                         RequiredPermission.someKeys(Action.WRITE),
-                        request -> review(request, false)),
+                        this::approve),
                 Endpoint.of(
                         POST,
                         ConfigRoutes.NAMESPACE + "/declines",
                         RequiredPermission.someKeys(Action.WRITE),
-                        request -> review(request, true)),
+                        this::decline),
                 Endpoint.of(PUT, EDITORS, RequiredPermission.key(Action.WRITE), this::openEditor, WINDOW),
                 Endpoint.of(DELETE, EDITORS, RequiredPermission.key(Action.WRITE), this::closeEditor, WINDOW));
     }
@@ -110,11 +118,13 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             }
             DraftJson json = json(config, request);
             ConfigReader reader = loop.reader(tree, request.caller());
-            JsonArray drafts = ApiJson.array(
+            List<DraftList.Entry> drafts = ApiJson.list(
                     json.readable(namespace)
                             .filter(draft -> wanted == null || draft.request().equals(wanted)),
-                    draft -> wanted == null ? json.summary(draft) : json.detail(draft, reader));
-            return ApiResponse.ok(new JsonObject().put("drafts", drafts));
+                    draft -> wanted == null
+                            ? new DraftList.Entry(json.summary(draft), null, null)
+                            : DraftList.Entry.of(json.detail(draft, reader)));
+            return ApiResponse.ok(new DraftList(drafts, List.of()));
         });
     }
 
@@ -127,8 +137,8 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             if (draft == null) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
-            JsonObject json = json(config, request).detail(draft, loop.reader(tree, request.caller()));
-            return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
+            DraftDetail detail = json(config, request).detail(draft, loop.reader(tree, request.caller()));
+            return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), detail);
         });
     }
 
@@ -140,7 +150,10 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 new KeyWrite(key, deletion ? null : request.value(), WriteCondition.NONE),
                 request.query(BASE, ANY, 0, Integer.MAX_VALUE),
                 request.note(0),
-                initialAudience(request),
+                initialAudience(
+                        key.namespace(),
+                        jsonParameter(request, FIRST, FirstAudience.class),
+                        jsonParameter(request, PLAN, PublicationPlan.class)),
                 expectedVersion(request));
         DraftWrite write = new DraftSave(key.namespace(), List.of(item), request.query(REQUEST));
         applyAndRespond(request, write, done -> {
@@ -151,7 +164,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             return new ApiResponse(
                     new DraftStore(done.before().tree(), key.namespace()).get(key) == null ? 201 : 200,
                     Map.of("ETag", EntityTag.of(saved.version())),
-                    json(done.after(), request).receipt(saved));
+                    json(done.after(), request).receipt(saved, done.warnings()));
         });
     }
 
@@ -161,7 +174,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
 
     private void applyAndRespond(
             ApiRequest request, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
-        request.respond(apply(request, ConfigWriteService.provenance(request, new JsonObject()), write, response));
+        request.respond(apply(request, ConfigWriteService.provenance(request, Signature.NONE), write, response));
     }
 
     /** Builds the response off the event loop, because the state of a request depends on all drafts and users. */
@@ -172,8 +185,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             Function<ConfigWriter.AppliedChange, ApiResponse> response) {
         return new ConfigWriteService(loop)
                 .perform(request, by, write)
-                .compose(done -> loop.expand(
-                                request, () -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()))
+                .compose(done -> loop.expand(request, () -> response.apply(done))
                         // Status 503 would claim that nothing was changed.
                         .recover(failure -> Future.failedFuture(
                                 failure instanceof ExpansionBudget.ExceededException
@@ -213,20 +225,19 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 .vertx()
                 .executeBlocking(
                         () -> {
-                            JsonObject body = request.json(OF_SAVE);
-                            return new ParsedBody(body, ReleaseBody.edits(namespace, body));
+                            DraftsRequest body = request.body(DraftsRequest.class);
+                            return new ParsedBody(body, ReleaseBody.edits(namespace, body.changes()));
                         },
                         false)
                 .compose(parsed -> saveAll(request, parsed.body(), parsed.edits())));
     }
 
-    private record ParsedBody(JsonObject body, List<KeyWrite> edits) {}
+    private record ParsedBody(DraftsRequest body, List<KeyWrite> edits) {}
 
-    private Future<ApiResponse> saveAll(ApiRequest request, JsonObject body, List<KeyWrite> edits) {
+    private Future<ApiResponse> saveAll(ApiRequest request, DraftsRequest body, List<KeyWrite> edits) {
         String namespace = request.namespace();
-        Provenance by = ConfigWriteService.provenance(request, body);
-        String audience = initialAudience(namespace, object(body, FIRST), object(body, PLAN));
-        Map<String, Integer> replaced = ReleaseBody.expectedVersions(body);
+        Provenance by = ConfigWriteService.provenance(request, new Signature(body.author(), body.comment(), false));
+        String audience = initialAudience(namespace, body.first(), body.plan());
         List<DraftSave.Item> items = edits.stream()
                 .map(edit -> item(
                         request,
@@ -234,64 +245,41 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                         version(edit.condition()),
                         by.note(),
                         audience,
-                        replaced.getOrDefault(edit.key().key(), 0)))
+                        body.versions().getOrDefault(edit.key().key(), 0)))
                 .toList();
         return apply(request, by, new DraftSave(namespace, items, null), done -> {
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
             DraftJson json = json(done.after(), request);
-            JsonArray saved =
-                    ApiJson.array(edits, edit -> json.receipt(Objects.requireNonNull(drafts.get(edit.key()))));
-            return new ApiResponse(201, Map.of(), new JsonObject().put("drafts", saved));
+            List<DraftList.Entry> saved = ApiJson.list(
+                    edits,
+                    edit -> new DraftList.Entry(
+                            json.receipt(Objects.requireNonNull(drafts.get(edit.key())), List.of()), null, null));
+            return new ApiResponse(201, Map.of(), new DraftList(saved, ConfigMessages.findings(done.warnings())));
         });
     }
 
-    private static @Nullable JsonObject object(JsonObject body, String field) {
-        Object given = body.getValue(field);
-        if (given != null && !(given instanceof JsonObject)) {
-            throw ProblemException.badRequest("\"" + field + "\" must be an object");
-        }
-        return (JsonObject) given;
-    }
-
-    private String initialAudience(String namespace, @Nullable JsonObject first, @Nullable JsonObject plan) {
+    /** Returns the draft's initial audience, in stored form. */
+    private String initialAudience(String namespace, @Nullable FirstAudience first, @Nullable PublicationPlan plan) {
         if (plan != null && first != null) {
             throw ProblemException.badRequest("\"first\" and \"plan\" are mutually exclusive");
         } else if (plan != null) {
             return Draft.storedPlan(plans.validate(namespace, plan));
         }
-        return first == null ? "" : new GrayRoutes(loop).initialAudience(first);
+        return first == null
+                ? ""
+                : GrayRoutes.targeting(first.audience())
+                        .storedJson()
+                        .put("priority", Objects.requireNonNullElse(first.priority(), 0))
+                        .encode();
     }
 
-    /** Returns the draft's initial audience, in stored form. */
-    private String initialAudience(ApiRequest request) {
-        String text = request.query(FIRST);
-        String plan = request.query(PLAN);
-        if (plan != null && text != null) {
-            throw ProblemException.badRequest("query parameters first and plan are mutually exclusive");
-        } else if (plan != null) {
-            return Draft.storedPlan(plans.validate(request.namespace(), parsePlan(plan)));
-        }
-        if (text == null) {
-            return "";
-        }
+    private static <T extends Record> @Nullable T jsonParameter(ApiRequest request, String name, Class<T> type) {
+        String text = request.query(name);
         try {
-            return new GrayRoutes(loop).initialAudience(new JsonObject(text));
+            return text == null ? null : MessageReader.request(new JsonObject(text).getMap(), type);
         } catch (DecodeException e) {
-            throw ProblemException.badRequest(
-                    "query parameter first must be JSON, for example {\"labels\": {\"zone\": \"a\"}}");
+            throw ProblemException.badRequest("query parameter " + name + " must be a JSON object");
         }
-    }
-
-    private static JsonObject parsePlan(String text) {
-        try {
-            if (Json.decodeValue(text) instanceof JsonObject plan) {
-                return plan;
-            }
-        } catch (DecodeException e) {
-            throw ProblemException.badRequest("query parameter plan must be valid JSON");
-        }
-        throw ProblemException.badRequest(
-                "query parameter plan must be an object, for example {\"steps\": [\"1\", \"all\"]}");
     }
 
     static String person(AuthenticatedCaller caller) {
@@ -334,10 +322,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
-    private void review(ApiRequest request, boolean declines) {
-        String namespace = request.namespace();
-        AuthenticatedCaller caller = request.caller();
-        String verb = declines ? "decline" : "approve";
+    private static void requirePerson(AuthenticatedCaller caller, String verb) {
         if (isProgram(caller)) {
             throw ProblemException.conflict(
                     caller.identity().kind() == Identity.IdentityType.TOKEN
@@ -350,46 +335,55 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         } else if (caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.notAllowed("reviewing a draft requires a signed-in user");
         }
-        JsonObject body = request.json(declines ? Set.of("drafts", ReleaseBody.COMMENT) : Set.of("drafts"));
-        String objection = declines ? ReleaseBody.note(request, body).comment() : null;
-        if (objection != null && objection.isBlank()) {
-            throw ProblemException.badRequest("declining a draft requires a reason in \"comment\"");
-        }
-        if (!(body.getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
+    }
+
+    private static List<DraftVersion> reviewed(String namespace, List<ReviewedDraft> drafts) {
+        if (drafts.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"drafts\" must list the reviewed drafts, for example {\"drafts\": [{\"key\": \"pool.max\","
                             + " \"version\": 1}]}");
         }
-        List<DraftVersion> seen = new ArrayList<>();
-        for (Object one : looked) {
-            if (!(one instanceof JsonObject draft) || !(draft.getValue("version") instanceof Integer version)) {
-                throw ProblemException.badRequest("each element of \"drafts\" must have a \"key\" and a \"version\"");
-            }
-            ConfigKey key = ReleaseBody.key(namespace, BodyFields.text(draft, "key"));
+        return drafts.stream()
+                .map(draft -> new DraftVersion(ReleaseBody.key(namespace, draft.key()), draft.version()))
+                .toList();
+    }
 
-            seen.add(new DraftVersion(key, version));
+    private void decline(ApiRequest request) {
+        requirePerson(request.caller(), "decline");
+        DeclineRequest body = request.body(DeclineRequest.class);
+        String objection = ReleaseBody.note(request, new Signature(null, body.comment(), false))
+                .comment();
+        if (objection.isBlank()) {
+            throw ProblemException.badRequest("declining a draft requires a reason in \"comment\"");
         }
-        DraftWrite write = new ReviewWrite(namespace, seen, person(caller), objection);
-        applyAndRespond(request, write, done -> {
-            if (declines) {
-                return ApiResponse.ok(new JsonObject().put("declined", seen.size()));
-            }
+        List<DraftVersion> seen = reviewed(request.namespace(), body.drafts());
+        DraftWrite write = new ReviewWrite(request.namespace(), seen, person(request.caller()), objection);
+        applyAndRespond(request, write, done -> ApiResponse.ok(new DeclineResult(seen.size())));
+    }
+
+    private void approve(ApiRequest request) {
+        String namespace = request.namespace();
+        AuthenticatedCaller caller = request.caller();
+        requirePerson(caller, "approve");
+        List<DraftVersion> seen =
+                reviewed(namespace, request.body(ApprovalRequest.class).drafts());
+        applyAndRespond(request, new ReviewWrite(namespace, seen, person(caller), null), done -> {
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
             List<ReviewRequest> requests = drafts.requestsOf(seen.stream()
                     .map(one -> drafts.get(one.key()))
                     .filter(Objects::nonNull)
                     .toList());
             KeyedMessage missing = new DraftApprovals(drafts.tree(), caller.policy()).describeMissing(requests);
-            JsonObject response = new JsonObject().put("approved", seen.size());
-            requests.stream()
+            String publishBefore = requests.stream()
                     .map(each -> each.drafts().get(0).startTime())
                     .filter(Objects::nonNull)
                     .min(Comparator.naturalOrder())
-                    .ifPresent(start -> response.put("publishBefore", start.toString()));
-            return ApiResponse.ok(
-                    missing.isEmpty()
-                            ? response
-                            : response.put("missing", missing.render(key -> caller.canReadKey(namespace, key))));
+                    .map(Instant::toString)
+                    .orElse(null);
+            return ApiResponse.ok(new ApprovalResult(
+                    seen.size(),
+                    publishBefore,
+                    missing.isEmpty() ? null : missing.render(key -> caller.canReadKey(namespace, key))));
         });
     }
 
@@ -398,8 +392,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         long window = window(request);
         String key = edited(request);
         loop.cluster().editors().open(window, key, request.note(0).author());
-        request.respond(ApiResponse.ok(new JsonObject()
-                .put("others", new JsonArray(loop.cluster().editors().otherEditors(window, key)))));
+        request.respond(ApiResponse.ok(new Editors(loop.cluster().editors().otherEditors(window, key))));
     }
 
     private void closeEditor(ApiRequest request) {

@@ -1,5 +1,10 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.config.ActiveGray;
+import io.latchkey.server.api.config.Audience;
+import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.config.GrayStep;
 import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.delivery.GrayEvent;
 import io.latchkey.server.delivery.GrayHistory;
@@ -11,37 +16,42 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The API form of a namespace's gray release history. It omits gray releases of which the caller can read no key. */
 public record GrayHistoryJson(DataTree tree, String namespace, AuthenticatedCaller caller) {
     private static final int KEYS_LISTED = 20;
 
     /** Returns the events with a zxid from {@code fromZxid} up to but excluding {@code toZxid}, newest first. */
-    public Stream<JsonObject> events(long fromZxid, long toZxid) {
+    public Stream<GrayStep> events(long fromZxid, long toZxid) {
         return new GrayHistory(tree, namespace)
                 .events()
                 .takeWhile(event -> event.zxid() >= fromZxid)
                 .filter(event -> event.zxid() < toZxid && isVisible(event.gray()))
-                .map(this::json);
+                .map(this::step);
     }
 
     /** Returns the gray releases that are active now. */
-    JsonArray active() {
-        return json(new GrayHistory(tree, namespace).active());
+    List<GrayOverview> active() {
+        return overviews(new GrayHistory(tree, namespace).active());
     }
 
-    /** Adds the gray releases that were active at a point in time to a response. */
-    void addActiveAt(PointInTimeView point, JsonObject response) {
+    /** Returns the gray releases that were active at a point in time, or null if there certainly were none. */
+    @Nullable
+    ActiveGray activeAt(PointInTimeView point) {
         GrayHistory history = new GrayHistory(tree, namespace);
-        JsonArray active = json(history.activeAt(point));
+        List<GrayOverview> active = overviews(history.activeAt(point));
         boolean complete = history.covers(point);
-        if (!active.isEmpty() || !complete) {
-            response.put("activeGray", active).put("activeGrayComplete", complete);
+        return active.isEmpty() && complete ? null : new ActiveGray(active, complete);
+    }
+
+    void addActiveAt(PointInTimeView point, JsonObject response) {
+        if (activeAt(point) instanceof ActiveGray active) {
+            response.getMap().putAll(MessageType.members(active));
         }
     }
 
@@ -55,40 +65,43 @@ public record GrayHistoryJson(DataTree tree, String namespace, AuthenticatedCall
         return gray.keys().stream().anyMatch(key -> caller.canReadKey(namespace, key));
     }
 
-    private JsonArray json(List<GraySummary> all) {
-        return ApiJson.array(
+    private List<GrayOverview> overviews(List<GraySummary> all) {
+        return ApiJson.list(
                 all.stream().filter(this::isVisible),
-                gray -> json(gray)
-                        .put("author", gray.author())
-                        .put("comment", gray.comment())
-                        .put("timeMs", gray.startMs()));
+                gray -> overview(gray, gray.author(), gray.comment(), gray.startMs()));
     }
 
-    private JsonObject json(GraySummary gray) {
+    private GrayOverview overview(GraySummary gray, String author, String comment, long timeMs) {
         List<String> keys = readableKeys(gray);
         boolean readsAll = caller.isAllowed(Action.READ, Resource.namespace(namespace));
-        JsonObject json = new JsonObject()
-                .put("namespace", namespace)
-                .put("number", gray.number())
-                .put("audience", gray.audience().json())
-                .put("priority", gray.priority())
-                .put("changed", readsAll ? gray.keyCount() : keys.size())
-                .put("keys", new JsonArray(keys.stream().limit(KEYS_LISTED).toList()));
-        return gray.rollout() == 0 ? json : json.put("rollout", gray.rollout());
+        return new GrayOverview(
+                namespace,
+                gray.number(),
+                audience(gray.audience()),
+                gray.priority(),
+                readsAll ? gray.keyCount() : keys.size(),
+                keys.stream().limit(KEYS_LISTED).toList(),
+                gray.rollout(),
+                author,
+                comment,
+                timeMs);
     }
 
-    private JsonObject json(GrayEvent event) {
-        JsonObject json = json(event.gray())
-                .put("action", event.action().name().toLowerCase(Locale.ROOT))
-                .put("author", event.author())
-                .put("comment", comment(event))
-                .put("zxid", ApiJson.zxid(event.zxid()))
-                .put("timeMs", event.timeMs());
-        GrayTargeting previous = event.previous();
-        if (previous != null) {
-            json.put("previousAudience", previous.json());
-        }
-        return event.release() == 0 ? json : json.put("release", event.release());
+    public static Audience audience(GrayTargeting rules) {
+        return new Audience(
+                rules.labels(),
+                rules.addresses().stream().map(Object::toString).toList(),
+                rules.instances().stream().sorted().toList(),
+                rules.percent());
+    }
+
+    private GrayStep step(GrayEvent event) {
+        return new GrayStep(
+                overview(event.gray(), event.author(), comment(event), event.timeMs()),
+                event.action().name().toLowerCase(Locale.ROOT),
+                ApiJson.zxid(event.zxid()),
+                event.previous() == null ? null : audience(event.previous()),
+                event.release());
     }
 
     /** The comment with which the server ends the gray release of a rollout may name any of its keys. */

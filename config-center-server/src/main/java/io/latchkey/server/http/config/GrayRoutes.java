@@ -3,8 +3,15 @@ package io.latchkey.server.http.config;
 import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
+import static java.util.Objects.requireNonNullElse;
 
+import io.latchkey.server.api.config.Audience;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.gray.AudienceRequest;
+import io.latchkey.server.api.gray.GrayRequest;
+import io.latchkey.server.api.gray.PromotionRequest;
 import io.latchkey.server.change.ConfigWriter;
+import io.latchkey.server.common.IpNetwork;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -38,46 +45,23 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for gray releases, which deliver changes to selected instances first. */
 public record GrayRoutes(HttpLoopContext loop) {
     private static final String GRAY = ConfigRoutes.NAMESPACE + "/gray";
     private static final String ONE = GRAY + "/{number}";
-    private static final String LABELS = "labels";
-    private static final String ADDRESSES = "addresses";
-    private static final String INSTANCES = GrayTargeting.INSTANCES;
-    private static final String PERCENT = "percent";
     private static final String PRIORITY = "priority";
-    private static final String DRY_RUN = "dryRun";
     private static final String VERSION = BodyFields.VERSION;
-    private static final String ATTEMPT = "attempt";
-    private static final int ATTEMPT_CHARACTERS_MAX = 100;
-    private static final int PRIORITY_MAX = 1_000;
 
     /** Every server caches the parsed rules of each gray release. */
     private static final int RULES_MAX = 1_000;
 
     private static final int LABEL_BYTES_MAX = 64_000;
-
-    private static final Set<String> OF_CHANGE = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, VERSION);
-    private static final Set<String> OF_FIRST = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, PRIORITY);
-    private static final Set<String> OF_START = Set.of(
-            LABELS,
-            ADDRESSES,
-            INSTANCES,
-            PERCENT,
-            PRIORITY,
-            DRY_RUN,
-            ATTEMPT,
-            "changes",
-            ReleaseBody.AUTHOR,
-            ReleaseBody.COMMENT,
-            ReleaseBody.OVERRIDE);
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -191,20 +175,16 @@ public record GrayRoutes(HttpLoopContext loop) {
     private void start(ApiRequest request) {
         String namespace = request.namespace();
         loop.requireServing();
-        JsonObject body = request.json(OF_START);
-        GrayTargeting audience = audienceOf(body);
+        GrayRequest body = request.body(GrayRequest.class);
+        GrayTargeting audience = targeting(body.audience());
         List<GrayRelease.Item> items = new ArrayList<>();
-        for (KeyWrite edit : ReleaseBody.edits(namespace, body)) {
+        for (KeyWrite edit : ReleaseBody.edits(namespace, body.changes())) {
 
             items.add(new GrayRelease.Item(edit.key(), edit.value(), baseVersion(edit.condition())));
         }
-        int priority = BodyFields.number(body, PRIORITY, 0, PRIORITY_MAX, 0);
-        String attempt = BodyFields.text(body, ATTEMPT, "");
-        if (attempt.length() > ATTEMPT_CHARACTERS_MAX) {
-            throw ProblemException.badRequest("\"attempt\" must not exceed " + ATTEMPT_CHARACTERS_MAX + " characters");
-        }
-        GrayWrite.Start write = new GrayWrite.Start(namespace, audience, priority, items, 0, attempt);
-        if (Boolean.TRUE.equals(body.getValue(DRY_RUN))) {
+        int priority = body.priority();
+        GrayWrite.Start write = new GrayWrite.Start(namespace, audience, priority, items, 0, body.attempt());
+        if (body.dryRun()) {
             write.suppliedKeys().forEach(key -> request.require(Action.WRITE, Resource.key(namespace, key)));
             int next = GrayWrite.next(loop.view().tree(), namespace);
             GrayRelease planned =
@@ -215,7 +195,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                     .put("clients", DeliveryRoutes.clients(loop, request.caller(), namespace, report))));
             return;
         }
-        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> {
+        new ConfigWriteService(loop).applyAndRespond(request, body.signature(), write, done -> {
             GrayRelease created = Objects.requireNonNullElseGet(
                     write.earlier(done.after().tree()), () -> startedRelease(done, namespace));
             return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, created));
@@ -238,32 +218,21 @@ public record GrayRoutes(HttpLoopContext loop) {
                 .orElseThrow();
     }
 
-    /** Returns a draft's initial audience, in stored form. */
-    String initialAudience(JsonObject body) {
-        BodyFields.checkFields(body, OF_FIRST);
-        int priority = BodyFields.number(body, PRIORITY, 0, PRIORITY_MAX, 0);
-        return audienceOf(body).storedJson().put(PRIORITY, priority).encode();
-    }
-
-    private GrayTargeting audienceOf(JsonObject body) {
-        if (!(body.getValue(LABELS, new JsonObject()) instanceof JsonObject)) {
-            throw ProblemException.badRequest("\"labels\" must be an object, for example {\"zone\": \"a\"}");
-        } else if (!(body.getValue(ADDRESSES, new JsonArray()) instanceof JsonArray)) {
-            throw ProblemException.badRequest("\"addresses\" must be an array, for example [\"10.1.0.0/16\"]");
-        }
-        if (body.containsKey(INSTANCES)) {
-            BodyFields.texts(body, INSTANCES); // Rejects other types.
-        }
-        BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
-        JsonObject labels = body.getJsonObject(LABELS, new JsonObject());
-        if (labels.size() > RULES_MAX
-                || body.getJsonArray(ADDRESSES, new JsonArray()).size() > RULES_MAX
-                || JsonEncoder.length(labels) > LABEL_BYTES_MAX) {
+    /** @throws ProblemException if the rules are invalid */
+    static GrayTargeting targeting(Audience rules) {
+        Map<String, String> labels = requireNonNullElse(rules.labels(), Map.of());
+        List<String> addresses = requireNonNullElse(rules.addresses(), List.of());
+        if (labels.size() > RULES_MAX || addresses.size() > RULES_MAX || JsonEncoder.length(labels) > LABEL_BYTES_MAX) {
             throw ProblemException.badRequest("a gray release must not have more than " + RULES_MAX + " addresses, "
                     + RULES_MAX + " labels or " + LABEL_BYTES_MAX
                     + " bytes of labels; use CIDR blocks, or one label that the instances share");
         }
-        GrayTargeting audience = BodyFields.parseOrReject(() -> GrayTargeting.of(body));
+        GrayTargeting audience = new GrayTargeting(
+                labels,
+                BodyFields.parseOrReject(
+                        () -> addresses.stream().map(IpNetwork::new).toList()),
+                new HashSet<>(requireNonNullElse(rules.instances(), List.of())),
+                requireNonNullElse(rules.percent(), GrayTargeting.ALL));
         String problem = audience.validationError();
         if (problem != null) {
             throw ProblemException.badRequest(problem);
@@ -274,9 +243,9 @@ public record GrayRoutes(HttpLoopContext loop) {
     private void changeAudience(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
-        JsonObject body = request.json(OF_CHANGE);
-        GrayWrite write =
-                new GrayWrite.ChangeAudience(namespace, number, audienceOf(body), BodyFields.expectedVersion(body));
+        AudienceRequest body = request.body(AudienceRequest.class);
+        GrayWrite write = new GrayWrite.ChangeAudience(
+                namespace, number, targeting(body.audience()), requireNonNullElse(body.version(), -1));
         new ConfigWriteService(loop).applyAndRespond(request, new GrayWrite.Manual(namespace, number, write), done -> {
             GrayRelease changed = GrayReleaseStore.read(done.after().tree(), namespace).stream()
                     .filter(release -> release.number() == number)
@@ -295,18 +264,16 @@ public record GrayRoutes(HttpLoopContext loop) {
 
     private void promote(ApiRequest request) {
         String namespace = request.namespace();
-        JsonObject body = request.json(
-                Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, ReleaseBody.VERSIONS, "force"));
-        GrayWrite.ExpectedVersions seen =
-                new GrayWrite.ExpectedVersions(ReleaseBody.expectedVersions(body), BodyFields.isTrue(body, "force"));
+        PromotionRequest body = request.body(PromotionRequest.class);
+        GrayWrite.ExpectedVersions seen = new GrayWrite.ExpectedVersions(body.versions(), body.force());
         int number = request.number("number", "the gray release number");
         ConfigWrite write = new GrayWrite.Manual(namespace, number, new GrayWrite.Promote(namespace, number, seen));
         new ConfigWriteService(loop)
                 .promoteAndRespond(
                         request,
-                        body,
+                        body.signature(),
                         write,
                         gray -> gray.number() == number,
-                        done -> ReleaseRoutes.released(request, namespace, done));
+                        done -> ReleaseRoutes.released(request, done, ReleaseOutcome.Remainder.NONE));
     }
 }

@@ -2,6 +2,9 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.config.PreflightRequest;
+import io.latchkey.server.api.config.PreflightResult;
+import io.latchkey.server.api.config.Signature;
 import io.latchkey.server.change.Preflight;
 import io.latchkey.server.change.WriteSimulator.Simulation;
 import io.latchkey.server.common.ExpansionBudget;
@@ -15,7 +18,6 @@ import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -24,23 +26,16 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks limits and retention for an operation of one or more releases, without changing anything. */
 public record PreflightRoutes(HttpLoopContext loop) {
-    private static final String RELEASES = "releases";
-    private static final String UNDO = "undo";
-    private static final String FORCE = "force";
-    private static final String RESERVED_BYTES = "reservedBytes";
-    private static final Set<String> FIELDS = Set.of(
-            ReleaseBody.AUTHOR, ReleaseBody.COMMENT, RELEASES, UNDO, FORCE, PointInTimeRoutes.AT, RESERVED_BYTES);
     private static final int STEPS_MAX = 10_000;
     /** Not valid UTF-8, so a placeholder is unlikely to equal the current value, which would make the write a no-op. */
     private static final byte PLACEHOLDER = (byte) 0xfe;
@@ -61,22 +56,17 @@ public record PreflightRoutes(HttpLoopContext loop) {
     }
 
     private ApiResponse simulate(ApiRequest request, DataTree tree) {
-        JsonObject body = request.json();
-        BodyFields.checkFields(body, FIELDS);
-        if (Stream.of(RELEASES, UNDO, PointInTimeRoutes.AT)
-                        .filter(body::containsKey)
+        PreflightRequest body = request.body(PreflightRequest.class);
+        if (Stream.of(body.releases(), body.undo(), body.at())
+                        .filter(Objects::nonNull)
                         .count()
                 != 1) {
             throw ProblemException.badRequest("the body must contain exactly one of \"releases\", \"undo\" and \"at\"");
         }
-        if (!(body.getValue(RESERVED_BYTES, 0) instanceof Number reserved) || reserved.longValue() < 0) {
-            throw ProblemException.badRequest("\"reservedBytes\" must be a non-negative number");
-        }
-        Provenance by = ConfigWriteService.provenance(request, body);
-        long reservedBytes = Math.min(reserved.longValue(), Long.MAX_VALUE / 2);
-        List<String> supplied = steps(body, RELEASES).stream()
-                .flatMap(release ->
-                        release instanceof JsonObject lengths ? lengths.fieldNames().stream() : Stream.empty())
+        Provenance by = ConfigWriteService.provenance(request, new Signature(body.author(), body.comment(), false));
+        long reservedBytes = Math.min(body.reservedBytes(), Long.MAX_VALUE / 2);
+        List<String> supplied = steps("releases", body.releases()).stream()
+                .flatMap(lengths -> lengths.keySet().stream())
                 .toList();
         ConfigReader.Diagnostics diagnostics =
                 loop.reader(tree, request.caller()).diagnostics(request.namespace(), supplied);
@@ -86,57 +76,49 @@ public record PreflightRoutes(HttpLoopContext loop) {
                     simulation, request.namespace(), request.caller().authority());
             run(request, body, preflight);
             Preflight.Report report = preflight.report();
-            return ApiResponse.ok(new JsonObject()
-                    .put(RELEASES, report.releases())
-                    .put("changed", report.changed())
-                    .put("memoryBytes", report.memoryBytes())
-                    .put("irreversible", ApiJson.array(report.irreversible(), diagnostics::render)));
+            return ApiResponse.ok(new PreflightResult(
+                    report.releases(),
+                    report.changed(),
+                    report.memoryBytes(),
+                    ApiJson.list(report.irreversible(), diagnostics::render)));
         } catch (ConfigWriteException e) {
             throw diagnostics.render(e);
         }
     }
 
-    private void run(ApiRequest request, JsonObject body, Preflight preflight) {
+    private void run(ApiRequest request, PreflightRequest body, Preflight preflight) {
         String namespace = request.namespace();
 
-        for (Object release : steps(body, RELEASES)) {
+        for (Map<String, Object> release : steps("releases", body.releases())) {
             preflight.publish(new ReleaseWrite.Publish(namespace, edits(namespace, release)));
         }
-        boolean force = BodyFields.isTrue(body, FORCE);
-        for (Object release : steps(body, UNDO)) {
-            if (!(release instanceof Integer number)) {
-                throw ProblemException.badRequest("\"undo\" must contain release numbers, but contains " + release);
-            }
-            preflight.rollBack(splitter -> new ReleaseWrite.Undo(namespace, number, force, Map.of(), splitter));
+        for (int number : steps("undo", body.undo())) {
+            preflight.rollBack(splitter -> new ReleaseWrite.Undo(namespace, number, body.force(), Map.of(), splitter));
         }
-        if (body.containsKey(PointInTimeRoutes.AT)) {
-            PointInTime moment = PointInTimeRoutes.pointInTime(loop, BodyFields.text(body, PointInTimeRoutes.AT));
+        if (body.at() != null) {
+            PointInTime moment = PointInTimeRoutes.pointInTime(loop, body.at());
             preflight.rollBack(
                     splitter -> new ReleaseWrite.RestoreToPoint(namespace, moment, Map.of(), false, splitter));
         }
     }
 
-    private static JsonArray steps(JsonObject body, String field) {
-        if (!(body.getValue(field, new JsonArray()) instanceof JsonArray steps) || steps.size() > STEPS_MAX) {
+    private static <T> List<T> steps(String field, @Nullable List<T> steps) {
+        if (steps != null && steps.size() > STEPS_MAX) {
             throw ProblemException.badRequest(
                     "\"" + field + "\" must be an array of at most " + STEPS_MAX + " elements");
         }
-        return steps;
+        return steps == null ? List.of() : steps;
     }
 
     /** Limits depend only on the length of a value, so the request carries lengths. */
-    private static List<KeyWrite> edits(String namespace, Object release) {
-        if (!(release instanceof JsonObject lengths)) {
-            throw ProblemException.badRequest(
-                    "each of \"releases\" must be an object such as {\"pool.max\": 2, \"old\": null}");
-        }
+    private static List<KeyWrite> edits(String namespace, Map<String, Object> lengths) {
         List<KeyWrite> edits = new ArrayList<>();
         long bytes = 0;
-        for (String name : lengths.fieldNames()) {
+        for (String name : lengths.keySet()) {
             ConfigKey key = ReleaseBody.key(namespace, name);
 
             ExpansionBudget.chargeEntry(name, "");
-            Object given = lengths.getValue(name);
+            Object given = lengths.get(name);
             byte[] value = null;
             if (given instanceof Integer length && length >= 0) {
                 bytes += length;

@@ -2,6 +2,8 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.document.Comparison;
+import io.latchkey.server.api.document.ComparisonRequest;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.config.ConfigKey;
@@ -13,14 +15,12 @@ import io.latchkey.server.config.split.PropertyOverrides;
 import io.latchkey.server.config.validation.FormatSettings;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,10 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the properties of two values that the caller supplies, and finds the stored keys that override them. */
 public record PropertyChangeRoutes(HttpLoopContext loop, WorkerThrottle workers) {
-    private static final String BEFORE = "before";
-    private static final String AFTER = "after";
-    private static final String WRITTEN = "writtenKeys";
-    private static final String DELETED = "deletedKeys";
 
     public List<Endpoint> endpoints() {
         return List.of(Endpoint.of(
@@ -53,24 +49,26 @@ public record PropertyChangeRoutes(HttpLoopContext loop, WorkerThrottle workers)
     }
 
     private ApiResponse response(ApiRequest request, DataTree tree) {
-        JsonObject body = request.json(Set.of("key", BEFORE, AFTER, WRITTEN, DELETED));
-        ConfigKey key = ReleaseBody.key(request.namespace(), BodyFields.text(body, "key"));
+        ComparisonRequest body = request.body(ComparisonRequest.class);
+        ConfigKey key = ReleaseBody.key(request.namespace(), body.key());
         // A declared format would reveal that a hidden key exists.
         ValueFormat format = request.caller().canReadKey(key.namespace(), key.key())
                 ? FormatSettings.formatOf(tree, key)
                 : ValueFormat.ofKey(key.key());
         PropertyDiff changes = PropertyDiff.between(
-                key.key(), format, value(body, BEFORE), value(body, AFTER), overrides(request, tree, key, body));
-        return ApiResponse.ok(
-                changes == null
-                        ? new JsonObject()
-                        : new JsonObject().put("properties", new JsonObject(changes.toMap())));
+                key.key(),
+                format,
+                value("before", body.before()),
+                value("after", body.after()),
+                overrides(request, tree, key, body));
+        return ApiResponse.ok(new Comparison(changes));
     }
 
     /** Considers only the keys that the caller may read or has supplied. */
-    private PropertyDiff.Overrides overrides(ApiRequest request, DataTree tree, ConfigKey file, JsonObject body) {
-        Set<String> written = keys(request, body, WRITTEN);
-        Set<String> deleted = keys(request, body, DELETED);
+    private PropertyDiff.Overrides overrides(
+            ApiRequest request, DataTree tree, ConfigKey file, ComparisonRequest body) {
+        Set<String> written = keys(request, body.writtenKeys());
+        Set<String> deleted = keys(request, body.deletedKeys());
         if (!PropertyOverrides.appliesTo(file.key())) {
             return PropertyDiff.Overrides.NONE;
         }
@@ -92,20 +90,20 @@ public record PropertyChangeRoutes(HttpLoopContext loop, WorkerThrottle workers)
                 .of(file.key(), higher);
     }
 
-    private static Set<String> keys(ApiRequest request, JsonObject body, String field) {
+    private static Set<String> keys(ApiRequest request, List<String> names) {
         Set<String> keys = new HashSet<>();
-        for (String name : body.containsKey(field) ? BodyFields.texts(body, field) : List.<String>of()) {
+        for (String name : names) {
             ExpansionBudget.chargeEntry(name, "");
             keys.add(ReleaseBody.key(request.namespace(), name).key());
         }
         return keys;
     }
 
-    private static byte @Nullable [] value(JsonObject body, String field) {
-        if (body.getValue(field) == null) {
+    private static byte @Nullable [] value(String field, @Nullable String text) {
+        if (text == null) {
             return null;
         }
-        byte[] value = BodyFields.text(body, field, "").getBytes(StandardCharsets.UTF_8);
+        byte[] value = text.getBytes(StandardCharsets.UTF_8);
         if (value.length > ReleaseBody.VALUE_BYTES_MAX) {
             throw ProblemException.tooLarge(
                     "\"" + field + "\" exceeds the limit of " + ReleaseBody.VALUE_BYTES_MAX + " bytes");

@@ -1,5 +1,9 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.config.ReleaseRequest;
+import io.latchkey.server.api.config.Signature;
+import io.latchkey.server.api.config.WantedChange;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.draft.DraftVersion;
 import io.latchkey.server.config.draft.DraftWrite;
@@ -12,16 +16,15 @@ import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.tree.Submission.Note;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,45 +33,43 @@ public final class ReleaseBody {
     public static final String AUTHOR = "author";
     public static final String COMMENT = "comment";
 
-    private static final String DRAFTS = "drafts";
     public static final String OVERRIDE = "override";
-    private static final String ROLLOUT = "rollout";
     public static final String IF_CLAIM = "ifClaim";
     public static final String DRY_RUN = "dryRun";
-    static final String VERSIONS = "versions";
-    private static final Set<String> OF_RELEASE =
-            Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN, ROLLOUT, IF_CLAIM);
-    private static final Set<String> OF_CHANGE = Set.of("key", "value", "valueBase64", "delete", "ifVersion");
     /** The maximum size of a single value. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
     private ReleaseBody() {}
 
     /** Returns the author and comment from the body, or else from the headers. */
-    static Note note(ApiRequest request, JsonObject body) {
-        if (!body.containsKey(AUTHOR) && !body.containsKey(COMMENT)) {
-            return request.note(0);
-        }
-        return request.signed(
-                ApiRequest.note(BodyFields.text(body, AUTHOR, ""), BodyFields.text(body, COMMENT, ""), 0));
+    static Note note(ApiRequest request, Signature signature) {
+        return signature.author() == null && signature.comment() == null
+                ? request.note(0)
+                : bodyNote(request, signature, 0);
+    }
+
+    static Note bodyNote(ApiRequest request, Signature signature, int restores) {
+        return request.signed(ApiRequest.note(
+                Objects.requireNonNullElse(signature.author(), ""),
+                Objects.requireNonNullElse(signature.comment(), ""),
+                restores));
     }
 
     /** Parses the change that a release makes. */
-    static ConfigWrite release(String namespace, JsonObject body) {
-        BodyFields.checkFields(body, OF_RELEASE);
-        if (!body.containsKey(DRAFTS)) {
-            return new ReleaseWrite.Publish(namespace, edits(namespace, body));
-        } else if (body.containsKey("changes")) {
+    static ConfigWrite release(String namespace, ReleaseRequest body) {
+        if (body.drafts() == null) {
+            return new ReleaseWrite.Publish(
+                    namespace, edits(namespace, Objects.requireNonNullElse(body.changes(), List.of())));
+        } else if (body.changes() != null) {
             throw ProblemException.badRequest("\"changes\" and \"drafts\" are mutually exclusive");
         }
         Map<ConfigKey, DraftVersion> seen = new LinkedHashMap<>();
-        Object drafts = body.getValue(DRAFTS);
-        if (drafts instanceof JsonArray names && !names.isEmpty()) {
+        if (body.drafts() instanceof List<?> names && !names.isEmpty()) {
             for (Object name : names) {
                 DraftVersion one = draft(namespace, name);
                 seen.put(one.key(), one);
             }
-        } else if (!Boolean.TRUE.equals(drafts)) {
+        } else if (!Boolean.TRUE.equals(body.drafts())) {
             throw ProblemException.badRequest(
                     "\"drafts\" must be true (all drafts), an array of keys, or an array of {\"key\", \"version\"}"
                             + " objects");
@@ -76,57 +77,51 @@ public final class ReleaseBody {
         return new DraftWrite.Publish(namespace, List.copyOf(seen.values()));
     }
 
-    /** Makes a write conditional on the claim in the body, if there is one. */
+    /** Makes a write conditional on a claim, unless its number is 0. */
+    public static ConfigWrite fenced(ConfigWrite write, int claim) {
+        return claim == 0 ? write : new KeyClaims.Fenced(write, claim);
+    }
+
     public static ConfigWrite fenced(ConfigWrite write, JsonObject body) {
-        return body.containsKey(IF_CLAIM)
-                ? new KeyClaims.Fenced(write, BodyFields.number(body, IF_CLAIM, 1, Integer.MAX_VALUE, 0))
-                : write;
+        return fenced(
+                write, body.containsKey(IF_CLAIM) ? BodyFields.number(body, IF_CLAIM, 1, Integer.MAX_VALUE, 0) : 0);
+    }
+
+    public static List<KeyWrite> edits(String namespace, JsonObject body) {
+        ReleaseRequest parsed = MessageReader.request(
+                Map.of("changes", body.getMap().getOrDefault("changes", List.of())), ReleaseRequest.class);
+        return edits(namespace, Objects.requireNonNull(parsed.changes()));
     }
 
     /** Returns whether drafts without a plan are rolled out if that is the default of their namespace. */
-    static boolean followsPolicy(JsonObject body) {
-        if (body.containsKey(ROLLOUT) && !body.containsKey(DRAFTS)) {
+    static boolean followsPolicy(ReleaseRequest body) {
+        if (body.rollout() != null && body.drafts() == null) {
             throw ProblemException.badRequest(
                     "\"rollout\" requires \"drafts\"; to roll out \"changes\", send them to .../rollouts");
         }
-        return body.containsKey(ROLLOUT) ? BodyFields.isTrue(body, ROLLOUT) : !BodyFields.isTrue(body, OVERRIDE);
+        return Objects.requireNonNullElse(body.rollout(), !body.signature().override());
     }
 
     /** Parses a draft reference: a key, optionally with the version that the caller reviewed. */
     private static DraftVersion draft(String namespace, Object given) {
-        if (!(given instanceof JsonObject json)) {
+        if (!(given instanceof Map)) {
             return new DraftVersion(key(namespace, String.valueOf(given)), DraftVersion.ANY);
         }
-        BodyFields.checkFields(json, Set.of("key", BodyFields.VERSION));
-        return new DraftVersion(key(namespace, BodyFields.text(json, "key")), BodyFields.expectedVersion(json));
+        ReleaseRequest.SeenDraft draft = MessageReader.request(given, ReleaseRequest.SeenDraft.class);
+        return new DraftVersion(
+                key(namespace, draft.key()), Objects.requireNonNullElse(draft.version(), DraftVersion.ANY));
     }
 
-    /** Returns the expected version of each key, with 0 for an absent key. */
-    static Map<String, Integer> expectedVersions(JsonObject body) {
-        if (!(body.getValue(VERSIONS, new JsonObject()) instanceof JsonObject given)) {
-            throw ProblemException.badRequest("\"versions\" must be an object, for example {\"pool.max\": 7}");
-        }
-        Map<String, Integer> versions = new HashMap<>();
-        for (String key : given.fieldNames()) {
-            versions.put(key, BodyFields.number(given, key, 0, Integer.MAX_VALUE, 0));
-        }
-        return versions;
-    }
-
-    public static List<KeyWrite> edits(String namespace, JsonObject body) {
-        if (!(body.getValue("changes") instanceof JsonArray changes) || changes.isEmpty()) {
+    public static List<KeyWrite> edits(String namespace, List<WantedChange> changes) {
+        if (changes.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"changes\" must be a non-empty array, for example {\"changes\": [{\"key\": \"pool.max\","
                             + " \"value\": \"30\"}]}");
         }
         List<KeyWrite> edits = new ArrayList<>(changes.size());
         Set<ConfigKey> seen = new HashSet<>();
-        for (Object change : changes) {
-            if (!(change instanceof JsonObject json)) {
-                throw ProblemException.badRequest(
-                        "each element of \"changes\" must be an object such as {\"key\": \"pool.max\", \"value\": \"30\"}");
-            }
-            KeyWrite edit = edit(namespace, json);
+        for (WantedChange change : changes) {
+            KeyWrite edit = edit(namespace, change);
             if (!seen.add(edit.key())) {
                 throw ProblemException.badRequest("duplicate key '" + edit.key().key() + "'");
             }
@@ -135,17 +130,14 @@ public final class ReleaseBody {
         return edits;
     }
 
-    private static KeyWrite edit(String namespace, JsonObject json) {
-        BodyFields.checkFields(json, OF_CHANGE);
-        ConfigKey key = key(namespace, BodyFields.text(json, "key"));
-        byte[] value = value(key, json);
-        int version = BodyFields.number(json, "ifVersion", 0, Integer.MAX_VALUE, 0);
+    private static KeyWrite edit(String namespace, WantedChange change) {
+        Long version = change.ifVersion();
         return new KeyWrite(
-                key,
-                value,
-                !json.containsKey("ifVersion")
+                key(namespace, change.key()),
+                value(change),
+                version == null
                         ? WriteCondition.NONE
-                        : version == 0 ? WriteCondition.ABSENT : WriteCondition.version(version));
+                        : version == 0 ? WriteCondition.ABSENT : WriteCondition.version(version.intValue()));
     }
 
     static ConfigKey key(String namespace, String name) {
@@ -158,30 +150,22 @@ public final class ReleaseBody {
     }
 
     /** Returns null if the key is to be deleted. */
-    private static byte @Nullable [] value(ConfigKey key, JsonObject json) {
-        boolean delete = BodyFields.isTrue(json, "delete");
-        int given = (json.containsKey("value") ? 1 : 0) + (json.containsKey("valueBase64") ? 1 : 0) + (delete ? 1 : 0);
-        if (given != 1) {
-            throw ProblemException.badRequest(
-                    "key '" + key.key() + "' must have exactly one of \"value\", \"valueBase64\" and \"delete\": true");
-        }
-        byte[] value = delete
-                ? null
-                : json.containsKey("value")
-                        ? BodyFields.text(json, "value", "").getBytes(StandardCharsets.UTF_8)
-                        : decoded(key, BodyFields.text(json, "valueBase64", ""));
+    private static byte @Nullable [] value(WantedChange change) {
+        byte[] value = change.value() != null
+                ? change.value().getBytes(StandardCharsets.UTF_8)
+                : change.valueBase64() != null ? decoded(change.key(), change.valueBase64()) : null;
         if (value != null && value.length > VALUE_BYTES_MAX) {
-            throw ProblemException.tooLarge("the value of key '" + key.key() + "' is " + value.length
+            throw ProblemException.tooLarge("the value of key '" + change.key() + "' is " + value.length
                     + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX + " bytes");
         }
         return value;
     }
 
-    private static byte[] decoded(ConfigKey key, String base64) {
+    private static byte[] decoded(String key, String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("\"valueBase64\" of key '" + key.key() + "' is not valid Base64");
+            throw ProblemException.badRequest("\"valueBase64\" of key '" + key + "' is not valid Base64");
         }
     }
 }

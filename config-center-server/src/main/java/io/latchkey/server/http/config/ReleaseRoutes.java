@@ -2,11 +2,25 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.config.GrayStep;
+import io.latchkey.server.api.config.ReleaseDetail;
+import io.latchkey.server.api.config.ReleaseHead;
+import io.latchkey.server.api.config.ReleaseList;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.config.ReleaseOutcome.Deferral;
+import io.latchkey.server.api.config.ReleaseOutcome.Remainder;
+import io.latchkey.server.api.config.ReleaseRequest;
+import io.latchkey.server.api.config.ReleasedKey;
+import io.latchkey.server.api.config.RestoreRequest;
+import io.latchkey.server.api.config.UndoRequest;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.draft.DraftWrite;
+import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.config.release.PointInTime;
 import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.config.release.Release;
@@ -21,7 +35,7 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -30,19 +44,15 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Endpoints for releases, which are atomic changes to a namespace. */
 public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String RELEASES = ConfigRoutes.NAMESPACE + "/releases";
     private static final String RELEASE = RELEASES + "/{release}";
-    private static final String SPLIT = "split";
     private static final int PAGE = 50;
     private static final int PAGE_MAX = 1_000;
 
@@ -72,23 +82,21 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
             }
             ReleaseJson json = new ReleaseJson(config, namespace, request.caller());
             // Only the summaries are retained, because a release can list thousands of keys.
-            JsonArray listed = ApiJson.array(
-                    releases.before(before).filter(json::isVisible).limit(limit + 1L), json::summary);
+            List<ReleaseList.Summary> listed =
+                    ApiJson.list(releases.before(before).filter(json::isVisible).limit(limit + 1L), json::summary);
             boolean more = listed.size() > limit;
             if (more) {
-                listed.remove(limit);
+                listed.removeLast();
             }
             // Consecutive pages meet at the zxid of a release, so each event is on exactly one page.
             Release boundary = releases.get(before);
             long toZxid = boundary != null ? boundary.zxid() : before > releases.newest() ? Long.MAX_VALUE : 0;
-            long fromZxid =
-                    more ? Long.parseLong(listed.getJsonObject(limit - 1).getString("zxid")) : 0;
-            Stream<JsonObject> events = new GrayHistoryJson(tree, namespace, request.caller()).events(fromZxid, toZxid);
-            JsonObject response = new JsonObject()
-                    .put("releases", listed)
-                    .put("grayEvents", ApiJson.array(events.limit(PAGE_MAX), event -> event));
-            return ApiResponse.ok(
-                    more ? response.put("next", listed.getJsonObject(limit - 1).getInteger("number")) : response);
+            long fromZxid = more ? Long.parseLong(listed.getLast().head().zxid()) : 0;
+            Stream<GrayStep> events = new GrayHistoryJson(tree, namespace, request.caller()).events(fromZxid, toZxid);
+            return ApiResponse.ok(new ReleaseList(
+                    listed,
+                    ApiJson.list(events, event -> event),
+                    more ? listed.getLast().head().number() : 0));
         });
     }
 
@@ -110,28 +118,28 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     private void publish(ApiRequest request) {
         String namespace = request.namespace();
         loop.requireServing();
+        ConfigWriteService service = new ConfigWriteService(loop);
         request.respond(request.context()
                 .vertx()
-                .executeBlocking(
-                        () -> {
-                            JsonObject body = request.json();
-                            ConfigWrite write =
-                                    planned(ReleaseBody.release(namespace, body), ReleaseBody.followsPolicy(body));
-                            return new PublishRequest(
-                                    ConfigWriteService.provenance(request, body),
-                                    ReleaseBody.fenced(write, body),
-                                    BodyFields.isTrue(body, ReleaseBody.DRY_RUN));
-                        },
-                        false)
+                .executeBlocking(() -> parse(request), false)
                 .compose(parsed -> parsed.dryRun()
-                        ? new ConfigWriteService(loop)
-                                .dryRun(request, parsed.by(), parsed.write(), unreleased(namespace))
-                        : new ConfigWriteService(loop)
-                                .apply(
-                                        request,
-                                        parsed.by(),
-                                        parsed.write(),
-                                        done -> published(request, namespace, done))));
+                        ? service.preview(request, parsed.by(), parsed.write())
+                                .map(preview -> unreleased(
+                                        namespace,
+                                        new Deferral(0, 0, preview.reviewNeeded(), preview.rolloutNeeded()),
+                                        Remainder.NONE,
+                                        preview.warnings()))
+                        : service.apply(
+                                request, parsed.by(), parsed.write(), done -> published(request, namespace, done))));
+    }
+
+    private PublishRequest parse(ApiRequest request) {
+        ReleaseRequest body = request.body(ReleaseRequest.class);
+        ConfigWrite write = planned(ReleaseBody.release(request.namespace(), body), ReleaseBody.followsPolicy(body));
+        return new PublishRequest(
+                ConfigWriteService.provenance(request, body.signature()),
+                ReleaseBody.fenced(write, body.ifClaim()),
+                body.dryRun());
     }
 
     /** Applies the gray release rules or the plan of drafts. */
@@ -145,78 +153,79 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     private ApiResponse published(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
         int rollout = plans.started(done, namespace);
         if (rollout != 0) {
-            return ApiResponse.ok(unreleased(namespace).put("rollout", rollout));
+            return unreleased(namespace, new Deferral(0, rollout, false, false), Remainder.NONE, done.warnings());
         }
         long zxid = done.after().tree().zxid();
         if (done.before().tree().zxid() == zxid
                 || GrayReleaseStore.changedAt(done.after().tree(), namespace) != zxid) {
-            return released(request, namespace, done);
+            return released(request, done, Remainder.NONE);
         }
         int gray = GrayRoutes.startedRelease(done, namespace).number();
-        return ApiResponse.ok(unreleased(namespace).put("gray", gray));
+        return unreleased(namespace, new Deferral(gray, 0, false, false), Remainder.NONE, done.warnings());
     }
 
     private record PublishRequest(Provenance by, ConfigWrite write, boolean dryRun) {}
 
-    private static JsonObject unreleased(String namespace) {
-        return new JsonObject().put("namespace", namespace).put("changed", 0);
+    private static ApiResponse unreleased(
+            String namespace, Deferral deferral, Remainder remainder, List<ValidationIssue> warnings) {
+        return ApiResponse.ok(
+                new ReleaseOutcome(namespace, null, 0, null, deferral, remainder, ConfigMessages.findings(warnings)));
     }
 
     /** Returns the release that was created. There is none if nothing changed. */
-    static ApiResponse released(ApiRequest request, String namespace, ConfigWriter.AppliedChange done) {
+    static ApiResponse released(ApiRequest request, ConfigWriter.AppliedChange done, Remainder remainder) {
+        String namespace = request.namespace();
         ReleaseStore releases = ReleaseStore.of(done.after().tree(), namespace);
         Release newest = releases.get(releases.newest());
         long zxid = done.after().tree().zxid();
         if (newest == null || newest.zxid() != zxid || done.before().tree().zxid() == zxid) {
-            return ApiResponse.ok(unreleased(namespace));
+            return unreleased(namespace, Deferral.NONE, remainder, done.warnings());
         }
-        ReleaseJson json = new ReleaseJson(done.after(), namespace, request.caller());
-        return new ApiResponse(201, Map.of(), json.summary(newest));
+        ReleaseList.Summary release = new ReleaseJson(done.after(), namespace, request.caller()).summary(newest);
+        return new ApiResponse(
+                201,
+                Map.of(),
+                new ReleaseOutcome(
+                        namespace,
+                        release.head(),
+                        release.changed(),
+                        release.changes(),
+                        Deferral.NONE,
+                        remainder,
+                        ConfigMessages.findings(done.warnings())));
     }
 
     private void undo(ApiRequest request) {
-        JsonObject body = request.json(Set.of(
-                ReleaseBody.AUTHOR, ReleaseBody.COMMENT, "force", ReleaseBody.VERSIONS, SPLIT, ReleaseBody.OVERRIDE));
-        ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
-        boolean force = BodyFields.isTrue(body, "force");
-        String namespace = request.namespace();
+        UndoRequest body = request.body(UndoRequest.class);
+        ReleaseSplitter splitter = new ReleaseSplitter(body.split());
         ConfigWrite write = new ReleaseWrite.Undo(
-                namespace,
+                request.namespace(),
                 request.number("release", "the release number"),
-                force,
-                ReleaseBody.expectedVersions(body),
+                body.force(),
+                body.versions(),
                 splitter);
 
-        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> rolledBack(request, done, splitter));
+        new ConfigWriteService(loop)
+                .applyAndRespond(request, body.signature(), write, done -> rolledBack(request, done, splitter));
     }
 
     private static ApiResponse rolledBack(
             ApiRequest request, ConfigWriter.AppliedChange done, ReleaseSplitter splitter) {
-        ApiResponse reply = released(request, request.namespace(), done);
-        JsonArray active = new GrayHistoryJson(done.after().tree(), request.namespace(), request.caller()).active();
-        JsonObject body = new JsonObject(Objects.requireNonNull(reply.body()));
-        if (!active.isEmpty()) {
-            body.put("activeGray", active);
-        }
-        return new ApiResponse(reply.status(), reply.headers(), splitter.isComplete() ? body : body.put("more", true));
+        List<GrayOverview> active =
+                new GrayHistoryJson(done.after().tree(), request.namespace(), request.caller()).active();
+        return released(request, done, new Remainder(!splitter.isComplete(), active));
     }
 
     private void restore(ApiRequest request) {
-        JsonObject body = request.json(Set.of(
-                ReleaseBody.AUTHOR,
-                ReleaseBody.COMMENT,
-                PointInTimeRoutes.AT,
-                ReleaseBody.OVERRIDE,
-                ReleaseBody.VERSIONS,
-                SPLIT));
-        PointInTime moment = PointInTimeRoutes.pointInTime(loop, BodyFields.text(body, PointInTimeRoutes.AT));
-        Map<String, Integer> seen = ReleaseBody.expectedVersions(body);
-        if (body.containsKey(ReleaseBody.VERSIONS) && seen.isEmpty()) {
+        RestoreRequest body = request.body(RestoreRequest.class);
+        PointInTime moment = PointInTimeRoutes.pointInTime(loop, body.at());
+        Map<String, Integer> seen = Objects.requireNonNullElse(body.versions(), Map.of());
+        if (body.versions() != null && seen.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"versions\" must contain at least one key; omit it to restore all keys");
         }
-        ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
-        if (BodyFields.isTrue(body, SPLIT) && !seen.isEmpty()) {
+        ReleaseSplitter splitter = new ReleaseSplitter(body.split());
+        if (body.split() && !seen.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"split\" cannot be combined with \"versions\"; send fewer keys per request instead");
         }
@@ -224,7 +233,8 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
 
         boolean writesAll = request.caller().isAllowed(Action.WRITE, Resource.namespace(request.namespace()));
         ConfigWrite write = new ReleaseWrite.RestoreToPoint(request.namespace(), moment, seen, writesAll, splitter);
-        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> rolledBack(request, done, splitter));
+        new ConfigWriteService(loop)
+                .applyAndRespond(request, body.signature(), write, done -> rolledBack(request, done, splitter));
     }
 
     /** The JSON form of releases, limited to the keys that the caller may read. */
@@ -244,50 +254,44 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
             return release.items().stream().filter(this::isVisible).toList();
         }
 
-        /** Lists only the first keys; {@code changed} gives the total. */
-        JsonObject summary(Release release) {
+        ReleaseList.Summary summary(Release release) {
             List<Release.Item> items = shown(release);
-            JsonArray keys = ApiJson.array(items.stream().limit(KEYS_IN_LIST), item -> change(item));
-            return head(release, items.size()).put("changes", keys);
+            List<ReleasedKey> keys = ApiJson.list(items.stream().limit(KEYS_IN_LIST), ReleaseJson::change);
+            return new ReleaseList.Summary(
+                    namespace, head(release), items.size() + release.unnamed(), keys, null, List.of());
         }
 
-        /** Includes the values before and after. */
-        JsonObject detail(ConfigReader reader, Release release) {
-            List<Release.Item> items = shown(release);
-            JsonArray keys = ApiJson.array(
-                    items,
-                    item -> change(item)
-                            .put("before", value(reader, release, item, item.before(), item.before() == 0))
-                            .put("after", value(reader, release, item, item.version(), item.deleted())));
-            return head(release, items.size()).put("changes", keys);
+        ReleaseDetail detail(ConfigReader reader, Release release) {
+            List<ReleaseDetail.Difference> keys = ApiJson.list(
+                    shown(release),
+                    item -> new ReleaseDetail.Difference(
+                            change(item),
+                            value(reader, release, item, item.before(), item.before() == 0),
+                            value(reader, release, item, item.version(), item.deleted())));
+            return new ReleaseDetail(namespace, head(release), keys.size() + release.unnamed(), keys);
         }
 
-        private JsonObject head(Release release, int changed) {
-            JsonObject json = new JsonObject()
-                    .put("namespace", namespace)
-                    .put("number", release.number())
-                    .put("kind", release.kind().name())
-                    .put("author", release.author())
-                    .put("comment", release.comment())
-                    .put("timeMs", release.timeMs())
-                    .put("zxid", ApiJson.zxid(release.zxid()))
-                    .put("changed", changed + release.unnamed());
-            release.approval().addNamesTo(json);
-            return release.restores() == 0 ? json : json.put("restores", release.restores());
+        private static ReleaseHead head(Release release) {
+            return new ReleaseHead(
+                    release.number(),
+                    release.kind().name(),
+                    release.author(),
+                    release.comment(),
+                    release.timeMs(),
+                    ApiJson.zxid(release.zxid()),
+                    ConfigMessages.approval(release.approval()),
+                    release.restores());
         }
 
-        private static JsonObject change(Release.Item item) {
-            return new JsonObject()
-                    .put("key", item.key())
-                    .put("version", item.version())
-                    .put("kind", item.deleted() ? "DELETE" : "PUT");
+        private static ReleasedKey change(Release.Item item) {
+            return new ReleasedKey(item.key(), item.version(), item.deleted() ? "DELETE" : "PUT");
         }
 
-        /** {@code kept} is false if the value has been evicted from the history. */
-        private JsonObject value(ConfigReader reader, Release release, Release.Item item, int version, boolean absent) {
+        private ReleaseDetail.Side value(
+                ConfigReader reader, Release release, Release.Item item, int version, boolean absent) {
             KeyChange stored = release.revision(config, new ConfigKey(namespace, item.key()), version);
-            JsonObject json = new JsonObject().put("version", version).put("kept", absent || stored != null);
-            return ApiJson.putBytes(json, "value", stored == null ? null : reader.value(stored));
+            return new ReleaseDetail.Side(
+                    version, absent || stored != null, EncodedValue.of(stored == null ? null : reader.value(stored)));
         }
     }
 }

@@ -1,20 +1,22 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.config.FoundKeys;
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.server.config.search.KeyScan;
 import io.latchkey.server.config.search.KeySearch;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -73,21 +75,21 @@ public final class SearchRoutes {
                         key -> caller.canReadKey(key.namespace(), key.key()),
                         () -> nanoClock.getAsLong() - end > 0);
                 KeyScan.Page page = scan.find(search, limit, after);
-                return ApiResponse.ok(json(tree, loop.reader(tree, caller), page));
+                ConfigReader reader = loop.reader(tree, caller);
+                return ApiResponse.ok(
+                        new FoundKeys(ApiJson.list(page.found(), match -> describe(tree, reader, match)), page.next()));
             } finally {
                 running.decrementAndGet();
             }
         });
     }
 
-    private static JsonObject json(DataTree tree, ConfigReader reader, KeyScan.Page page) {
-        JsonArray found = ApiJson.array(
-                page.found(),
-                match -> ApiJson.change(match.entry().key(), match.entry().newest())
-                        .put("line", match.line())
-                        .put("text", reader.excerpt(match))
-                        .mergeIn(DescriptionRoutes.field(tree, match.entry().key())));
-        JsonObject response = new JsonObject().put("found", found);
-        return page.next() == null ? response : response.put("next", page.next());
+    private static FoundKeys.Match describe(DataTree tree, ConfigReader reader, KeySearch.Match match) {
+        ConfigKey key = match.entry().key();
+        return new FoundKeys.Match(
+                ConfigMessages.version(key, match.entry().newest()),
+                match.line(),
+                reader.excerpt(match),
+                new DescriptionStore(tree, key.namespace()).get(key.key()));
     }
 }

@@ -1,9 +1,14 @@
 package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.PUT;
+import static java.util.Objects.requireNonNullElse;
 
+import io.latchkey.server.api.config.NamespaceFormats;
+import io.latchkey.server.api.config.NamespaceOptions;
+import io.latchkey.server.api.config.Signature;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.ReviewSettings;
 import io.latchkey.server.config.RolloutSettings;
 import io.latchkey.server.config.format.CheckLevel;
 import io.latchkey.server.config.format.JsonSchemaLinter;
@@ -15,7 +20,6 @@ import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -23,12 +27,15 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,29 +44,8 @@ import org.jspecify.annotations.Nullable;
 public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String SETTINGS = ConfigRoutes.NAMESPACE + "/settings";
     private static final String FORMATS = ConfigRoutes.NAMESPACE + "/formats";
-    private static final String CHECK = "check";
-    private static final String KEYS = "keys";
-    private static final String FORMAT = "format";
-    private static final String SCHEMA = "schema";
-    private static final String VERSION = BodyFields.VERSION;
-    private static final String BECAUSE_OF = "reviewedBecauseOf";
-    private static final String ROLLOUT_BECAUSE_OF = "rolloutRequiredBecauseOf";
-    private static final String INHERITED_PLAN = "inheritedRolloutPlan";
-    private static final Set<String> FIELDS = NamespaceSettings.DEFAULT
-            .json()
-            .putNull(VERSION)
-            .putNull(BECAUSE_OF)
-            .putNull(ROLLOUT_BECAUSE_OF)
-            .putNull(INHERITED_PLAN)
-            .putNull(RolloutSettings.OVERLAYS)
-            .putNull(RolloutSettings.PLAN)
-            .putNull(RolloutSettings.REQUIRED)
-            .putNull(ReleaseBody.OVERRIDE)
-            .putNull(ReleaseBody.COMMENT)
-            .fieldNames();
+    private static final int ANY_VERSION = -1;
     private static final int DESCRIPTION_MAX = 2_000;
-    private static final int KEPT_MAX = 10_000;
-    private static final int DAYS_MAX = 36_500;
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -78,96 +64,112 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             ConfigTree config = NamespaceSettings.rolloutPolicy(tree, namespace).required()
                     ? new ConfigTree(tree)
                     : ConfigRoutes.requireNamespace(tree, namespace);
-            return ApiResponse.ok(json(request, config));
+            return ApiResponse.ok(describe(request, config));
         });
     }
 
     /** Includes the version for conditional updates, and the requirements that other namespaces impose. */
-    private JsonObject json(ApiRequest request, ConfigTree config) {
-        String namespace = request.namespace();
-        JsonObject json = NamespaceSettings.of(config.tree(), namespace)
-                .json()
-                .put(VERSION, config.writeCount(NamespaceSettings.path(namespace)));
-        String because = NamespaceSettings.reviewingNamespace(config.tree(), namespace);
-        if (because != null && !because.equals(namespace)) {
-            json.put(BECAUSE_OF, visibleName(request, because));
-        }
-        String base = NamespaceSettings.rolloutNamespace(config.tree(), namespace);
-        if (base != null && !base.equals(namespace)) {
-            JsonObject plan =
-                    NamespaceSettings.of(config.tree(), base).rollouts().plan();
-            json.put(ROLLOUT_BECAUSE_OF, visibleName(request, base));
-            return plan == null ? json : json.put(INHERITED_PLAN, plan.copy());
-        }
-        return json;
+    private static NamespaceOptions describe(ApiRequest request, ConfigTree config) {
+        NamespaceSettings settings = NamespaceSettings.of(config.tree(), request.namespace());
+        RolloutSettings rollouts = settings.rollouts();
+        return new NamespaceOptions(
+                settings.description(),
+                settings.color(),
+                settings.review().needed(),
+                settings.review().overlays(),
+                new NamespaceOptions.Limits(
+                        settings.releases(),
+                        settings.releaseDays(),
+                        settings.revisions(),
+                        settings.revisionDays(),
+                        settings.nodes(),
+                        settings.bytes()),
+                settings.auditReads(),
+                rollouts.plan() == null ? null : Optional.ofNullable(DraftPlans.describe(rollouts.plan())),
+                rollouts.required() || !rollouts.overlays() ? rollouts.overlays() : null,
+                rollouts.required() ? true : null,
+                config.writeCount(NamespaceSettings.path(request.namespace())),
+                status(request, config.tree(), settings.review()),
+                false,
+                null);
     }
 
-    private static String visibleName(ApiRequest request, String namespace) {
+    private static NamespaceOptions.Status status(ApiRequest request, DataTree tree, ReviewSettings review) {
+        String namespace = request.namespace();
+        String base = otherNamespace(request, NamespaceSettings.rolloutNamespace(tree, namespace));
+        return new NamespaceOptions.Status(
+                review.endAskedBy(),
+                review.endAsked(),
+                otherNamespace(request, NamespaceSettings.reviewingNamespace(tree, namespace)),
+                base,
+                base == null
+                        ? null
+                        : DraftPlans.describe(
+                                NamespaceSettings.rolloutPolicy(tree, namespace).plan()));
+    }
+
+    /** Returns the name as the caller may see it, or null unless it is that of another namespace. */
+    private static @Nullable String otherNamespace(ApiRequest request, @Nullable String namespace) {
+        if (namespace == null || namespace.equals(request.namespace())) {
+            return null;
+        }
         return request.caller().canReadAnyUnder(Resource.namespace(namespace)) ? namespace : "another namespace";
     }
 
     /** Omitted fields are reset to their defaults, except for the safety controls, which must not be disabled by accident. */
     private void set(ApiRequest request) {
-        JsonObject body = request.json(FIELDS);
-        String description = BodyFields.text(body, "description", "");
+        NamespaceOptions body = request.body(NamespaceOptions.class);
+        String description = requireNonNullElse(body.description(), "");
+        String color = requireNonNullElse(body.color(), "");
         if (description.length() > DESCRIPTION_MAX) {
             throw ProblemException.badRequest("the description must not exceed " + DESCRIPTION_MAX + " characters");
-        } else if (!NamespaceSettings.COLORS.contains(BodyFields.text(body, "color", ""))) {
+        } else if (!NamespaceSettings.COLORS.contains(color)) {
             throw ProblemException.badRequest("\"color\" must be empty or one of "
                     + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size())));
         }
-        Boolean review = optionalBoolean(body, "review");
-        if (Boolean.TRUE.equals(review) && !request.caller().isAuthenticated()) {
+        if (Boolean.TRUE.equals(body.review()) && !request.caller().isAuthenticated()) {
             throw ProblemException.conflict(
                     "reviews require authentication to distinguish author and approver; create users and sign in first");
         }
-        Boolean auditReads = optionalBoolean(body, "auditReads");
+        NamespaceOptions.Limits limits = body.limits();
         NamespaceSettings settings = new NamespaceSettings(
                 description,
-                BodyFields.text(body, "color", ""),
+                color,
                 NamespaceSettings.DEFAULT.review(),
                 RolloutSettings.NONE,
-                BodyFields.number(body, "releases", 0, KEPT_MAX, 0),
-                BodyFields.number(body, "releaseDays", 0, DAYS_MAX, 0),
-                BodyFields.number(body, "revisions", 0, KEPT_MAX, 0),
-                BodyFields.number(body, "revisionDays", 0, DAYS_MAX, 0),
-                BodyFields.number(body, "nodes", 0, Integer.MAX_VALUE, 0),
-                BodyFields.number(body, "bytes", 0, Integer.MAX_VALUE, 0),
-                auditReads == null
-                        ? NamespaceSettings.of(loop.latest(), request.namespace())
-                                .auditReads()
-                        : auditReads);
+                requireNonNullElse(limits.releases(), 0),
+                requireNonNullElse(limits.releaseDays(), 0),
+                requireNonNullElse(limits.revisions(), 0),
+                requireNonNullElse(limits.revisionDays(), 0),
+                requireNonNullElse(limits.nodes(), 0),
+                requireNonNullElse(limits.bytes(), 0),
+                requireNonNullElse(
+                        body.auditReads(),
+                        NamespaceSettings.of(loop.latest(), request.namespace()).auditReads()));
         boolean program = DraftRoutes.isProgram(request.caller());
         ConfigWrite write = new NamespaceSettingsWrite(
                 request.namespace(),
                 settings,
-                review,
-                optionalBoolean(body, "reviewOverlays"),
+                body.review(),
+                body.reviewOverlays(),
                 rollouts(body),
-                BodyFields.expectedVersion(body),
+                requireNonNullElse(body.version(), ANY_VERSION),
                 program ? "" : DraftRoutes.person(request.caller()));
         new ConfigWriteService(loop)
-                .applyAndRespond(request, body, write, done -> ApiResponse.ok(json(request, done.after())));
+                .applyAndRespond(
+                        request,
+                        new Signature(null, body.comment(), body.override()),
+                        write,
+                        done -> ApiResponse.ok(describe(request, done.after())));
     }
 
-    private UnaryOperator<RolloutSettings> rollouts(JsonObject body) {
-        Object given = body.getValue(RolloutSettings.PLAN);
-        if (given != null && !(given instanceof JsonObject)) {
-            throw ProblemException.badRequest(
-                    "\"rolloutPlan\" must be null or an object such as {\"steps\": [\"1\", \"25%\", \"all\"]}");
-        }
-        JsonObject plan = given == null ? null : plans.validateDefault((JsonObject) given);
-        boolean replacesPlan = body.containsKey(RolloutSettings.PLAN);
-        Boolean required = optionalBoolean(body, RolloutSettings.REQUIRED);
-        Boolean overlays = optionalBoolean(body, RolloutSettings.OVERLAYS);
+    private UnaryOperator<RolloutSettings> rollouts(NamespaceOptions body) {
+        Optional<JsonObject> plan =
+                body.rolloutPlan() == null ? null : body.rolloutPlan().map(plans::validateDefault);
         return now -> new RolloutSettings(
-                replacesPlan ? plan : now.plan(),
-                required == null ? now.required() : required,
-                overlays == null ? now.overlays() : overlays);
-    }
-
-    private static @Nullable Boolean optionalBoolean(JsonObject body, String field) {
-        return body.getValue(field) == null ? null : BodyFields.isTrue(body, field);
+                plan == null ? now.plan() : plan.orElse(null),
+                requireNonNullElse(body.rolloutRequired(), now.required()),
+                requireNonNullElse(body.rolloutOverlays(), now.overlays()));
     }
 
     // Formats.
@@ -177,57 +179,59 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         loop.read(request, tree -> ApiResponse.ok(formats(ConfigRoutes.requireNamespace(tree, namespace), namespace)));
     }
 
-    private static JsonObject formats(ConfigTree config, String namespace) {
+    private static NamespaceFormats formats(ConfigTree config, String namespace) {
         FormatSettings settings = FormatSettings.of(config.tree(), namespace);
-        JsonObject keys = new JsonObject();
-        settings.formats()
-                .forEach((name, format) -> keys.put(name, new JsonObject().put(FORMAT, format.externalName())));
-        settings.schemas().forEach((name, schema) -> {
-            JsonObject one = keys.getJsonObject(name, new JsonObject());
-            keys.put(name, one.put(SCHEMA, schema));
-        });
-        return new JsonObject()
-                .put(VERSION, config.writeCount(FormatSettings.path(namespace)))
-                .put(CHECK, settings.check().externalName())
-                .put(KEYS, keys);
+        Map<String, NamespaceFormats.Declaration> keys = new LinkedHashMap<>();
+        Stream.concat(settings.formats().keySet().stream(), settings.schemas().keySet().stream())
+                .forEach(name -> {
+                    ValueFormat format = settings.formats().get(name);
+                    JsonObject schema = settings.schemas().get(name);
+                    keys.put(
+                            name,
+                            new NamespaceFormats.Declaration(
+                                    format == null ? null : format.externalName(),
+                                    schema == null ? null : schema.getMap()));
+                });
+        return new NamespaceFormats(
+                config.writeCount(FormatSettings.path(namespace)),
+                settings.check().externalName(),
+                keys);
     }
 
     private void setFormats(ApiRequest request) {
-        JsonObject body = request.json(Set.of(VERSION, CHECK, KEYS));
+        NamespaceFormats body = request.body(NamespaceFormats.class);
         String namespace = request.namespace();
-        Provenance by = ConfigWriteService.provenance(request, new JsonObject());
+        Provenance by = ConfigWriteService.provenance(request, Signature.NONE);
         request.respond(request.context()
                 .vertx()
                 .executeBlocking(
-                        () -> new FormatSettingsWrite(namespace, formats(body), BodyFields.expectedVersion(body)),
+                        () -> new FormatSettingsWrite(
+                                namespace, formats(body), requireNonNullElse(body.version(), ANY_VERSION)),
                         false)
                 .compose(write -> new ConfigWriteService(loop)
                         .apply(request, by, write, done -> ApiResponse.ok(formats(done.after(), namespace)))));
     }
 
-    private static FormatSettings formats(JsonObject body) {
-        CheckLevel check = CheckLevel.fromName(BodyFields.text(body, CHECK, CheckLevel.WARN.externalName()));
+    private static FormatSettings formats(NamespaceFormats body) {
+        CheckLevel check = CheckLevel.fromName(requireNonNullElse(body.check(), CheckLevel.WARN.externalName()));
         if (check == null) {
             throw ProblemException.badRequest("\"check\" must be warn, refuse or everywhere");
         }
-        if (!(body.getValue(KEYS, new JsonObject()) instanceof JsonObject keys)) {
-            throw ProblemException.badRequest(
-                    "\"keys\" must be an object, for example {\"teams/*\": {\"format\": \"yaml\"}}");
-        }
+
         Map<String, ValueFormat> formats = new HashMap<>();
         Map<String, JsonObject> schemas = new HashMap<>();
-        for (String name : keys.fieldNames()) {
-            if (!(keys.getValue(name) instanceof JsonObject one) || one.isEmpty()) {
+        Map<String, NamespaceFormats.Declaration> keys = requireNonNullElse(body.keys(), Map.of());
+        keys.forEach((name, one) -> {
+            if (one.format() == null && one.schema() == null) {
                 throw ProblemException.badRequest("'" + name + "' must have a \"format\" or a \"schema\"");
             }
-            BodyFields.checkFields(one, Set.of(FORMAT, SCHEMA));
-            if (one.containsKey(FORMAT)) {
-                formats.put(name, format(BodyFields.text(one, FORMAT)));
+            if (one.format() != null) {
+                formats.put(name, format(one.format()));
             }
-            if (one.containsKey(SCHEMA)) {
-                schemas.put(name, schema(name, one.getValue(SCHEMA)));
+            if (one.schema() != null) {
+                schemas.put(name, schema(name, new JsonObject(one.schema())));
             }
-        }
+        });
         return new FormatSettings(check, formats, schemas);
     }
 
@@ -240,12 +244,11 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         return format;
     }
 
-    private static JsonObject schema(String name, Object given) {
-        String problem =
-                given instanceof JsonObject schema ? JsonSchemaLinter.validationError(schema) : "must be a JSON object";
+    private static JsonObject schema(String name, JsonObject schema) {
+        String problem = JsonSchemaLinter.validationError(schema);
         if (problem != null) {
             throw ProblemException.badRequest("invalid schema for '" + name + "': " + problem);
         }
-        return (JsonObject) given;
+        return schema;
     }
 }

@@ -2,6 +2,10 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.document.JoinRequest;
+import io.latchkey.server.api.document.JoinResult;
+import io.latchkey.server.api.document.SplitRequest;
+import io.latchkey.server.api.document.SplitResult;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.config.split.ConversionException;
@@ -14,34 +18,26 @@ import io.latchkey.server.config.split.SplitFile;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** Converts between one file and keys. The input is in the request, so no stored data is read or changed. */
 public record SplitRoutes(HttpLoopContext loop, WorkerThrottle workers) {
-    private static final String FORMAT = "format";
-    private static final String KEYS = "keys";
-    private static final String KEY = "key";
-    private static final String VALUE_BASE64 = "valueBase64";
-    private static final String DESCRIPTION = "description";
 
     public List<Endpoint> endpoints() {
         return List.of(endpoint("/split", SplitRoutes::split), endpoint("/join", SplitRoutes::join));
     }
 
-    private Endpoint endpoint(String path, Function<ApiRequest, JsonObject> conversion) {
+    private Endpoint endpoint(String path, Function<ApiRequest, Record> conversion) {
         return Endpoint.of(POST, ConfigRoutes.NAMESPACE + path, RequiredPermission.someKeys(), request -> {
                     loop.requireServing();
                     request.respond(
@@ -50,63 +46,50 @@ public record SplitRoutes(HttpLoopContext loop, WorkerThrottle workers) {
                 .withBody(RequestBodyType.VALUES);
     }
 
-    private static JsonObject split(ApiRequest request) {
-        JsonObject body = request.json(Set.of("fileName", "contentBase64", FORMAT, "yamlScalars", "existingKeys"));
-        String name = BodyFields.text(body, "fileName");
-        FileFormat format = body.containsKey(FORMAT) ? format(body) : FileFormat.ofFile(name);
-        ScalarMode scalars = ScalarMode.fromName(BodyFields.text(body, "yamlScalars", "strict"));
+    private static SplitResult split(ApiRequest request) {
+        SplitRequest body = request.body(SplitRequest.class);
+        String name = body.fileName();
+        FileFormat format = body.format() == null ? FileFormat.ofFile(name) : format(body.format());
+        ScalarMode scalars = ScalarMode.fromName(Objects.requireNonNullElse(body.yamlScalars(), "strict"));
         if (format == null) {
             throw ProblemException.badRequest("the name '" + name + "' implies no format; specify " + FileFormat.NAMES);
         } else if (scalars == null) {
             throw ProblemException.badRequest("\"yamlScalars\" must be " + ScalarMode.NAMES);
         }
-        List<String> existing = body.containsKey("existingKeys") ? BodyFields.texts(body, "existingKeys") : List.of();
-        existing.forEach(key -> ExpansionBudget.chargeEntry(key, key));
+        body.existingKeys().forEach(key -> ExpansionBudget.chargeEntry(key, key));
         try {
-            SplitFile file = new FileSplitter(request.namespace(), existing, scalars)
-                    .split(name, format, bytes(body, "contentBase64"));
-            JsonArray keys = ApiJson.array(
+            SplitFile file = new FileSplitter(request.namespace(), body.existingKeys(), scalars)
+                    .split(name, format, bytes("contentBase64", body.contentBase64()));
+            List<SplitResult.Key> keys = ApiJson.list(
                     file.values().entrySet(),
-                    each -> new JsonObject()
-                            .put(KEY, each.getKey())
-                            .put("value", each.getValue())
-                            .put(DESCRIPTION, file.descriptions().getOrDefault(each.getKey(), "")));
-            return new JsonObject().put(KEYS, keys).put("warnings", ApiJson.array(file.warnings(), warning -> warning));
+                    each -> new SplitResult.Key(
+                            each.getKey(), each.getValue(), file.descriptions().getOrDefault(each.getKey(), "")));
+            return new SplitResult(keys, ApiJson.list(file.warnings(), warning -> warning));
         } catch (ConversionException e) {
             throw ProblemException.badRequest("cannot split " + name + ": " + e.getMessage());
         }
     }
 
-    private static JsonObject join(ApiRequest request) {
-        JsonObject body = request.json(Set.of(FORMAT, KEYS));
-        if (!(body.getValue(KEYS) instanceof JsonArray keys)) {
-            throw ProblemException.badRequest("\"keys\" must be an array");
-        }
+    private static JoinResult join(ApiRequest request) {
+        JoinRequest body = request.body(JoinRequest.class);
         Map<String, byte[]> values = new HashMap<>();
         Map<String, String> descriptions = new HashMap<>();
-        for (Object each : keys) {
-            if (!(each instanceof JsonObject entry)) {
-                throw ProblemException.badRequest(
-                        "each of \"keys\" must be an object with \"key\" and \"valueBase64\"");
-            }
-            BodyFields.checkFields(entry, Set.of(KEY, VALUE_BASE64, DESCRIPTION));
-            String key = ReleaseBody.key(request.namespace(), BodyFields.text(entry, KEY))
-                    .key();
-            if (values.put(key, bytes(entry, VALUE_BASE64)) != null) {
+        for (JoinRequest.Key entry : body.keys()) {
+            String key = ReleaseBody.key(request.namespace(), entry.key()).key();
+            if (values.put(key, bytes("valueBase64", entry.valueBase64())) != null) {
                 throw ProblemException.badRequest("\"keys\" must not list '" + key + "' twice");
             }
-            descriptions.put(key, BodyFields.text(entry, DESCRIPTION, ""));
+            descriptions.put(key, entry.description());
         }
         try {
-            JoinedFile file = KeyJoiner.join(format(body), values, descriptions);
-            return new JsonObject().put("content", file.text()).put("warnings", new JsonArray(file.warnings()));
+            JoinedFile file = KeyJoiner.join(format(body.format()), values, descriptions);
+            return new JoinResult(file.text(), file.warnings());
         } catch (ConversionException e) {
             throw ProblemException.badRequest("cannot export the keys as one file: " + e.getMessage());
         }
     }
 
-    private static FileFormat format(JsonObject body) {
-        String name = BodyFields.text(body, FORMAT);
+    private static FileFormat format(String name) {
         FileFormat format = FileFormat.fromName(name);
         if (format == null) {
             throw ProblemException.badRequest("\"format\" must be " + FileFormat.NAMES + ", but is '" + name + "'");
@@ -114,9 +97,9 @@ public record SplitRoutes(HttpLoopContext loop, WorkerThrottle workers) {
         return format;
     }
 
-    private static byte[] bytes(JsonObject body, String field) {
+    private static byte[] bytes(String field, String base64) {
         try {
-            return Base64.getDecoder().decode(BodyFields.text(body, field, ""));
+            return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("\"" + field + "\" must be valid Base64");
         }

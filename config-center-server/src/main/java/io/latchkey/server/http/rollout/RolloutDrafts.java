@@ -1,10 +1,11 @@
 package io.latchkey.server.http.rollout;
 
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.config.PublicationPlan;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.draft.DraftWrite;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.http.config.DraftPlans;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.rollout.DraftRollout;
@@ -17,15 +18,14 @@ import io.vertx.core.json.JsonObject;
 /** Handles the rollout plans in the requests of the draft, release and settings endpoints. */
 public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
     @Override
-    public JsonObject validate(String namespace, JsonObject plan) {
-        BodyFields.checkFields(plan, RolloutPlanParser.FIELDS);
-        return RolloutRoutes.requestedPlan(loop, namespace, plan).json();
+    public JsonObject validate(String namespace, PublicationPlan plan) {
+        return RolloutRoutes.requestedPlan(loop, namespace, new JsonObject(MessageType.members(plan)))
+                .json();
     }
 
     @Override
-    public JsonObject validateDefault(JsonObject plan) {
-        BodyFields.checkFields(plan, RolloutPlanParser.FIELDS);
-        RolloutPlan parsed = RolloutPlanParser.parse(plan);
+    public JsonObject validateDefault(PublicationPlan plan) {
+        RolloutPlan parsed = RolloutPlanParser.parse(new JsonObject(MessageType.members(plan)));
         if (parsed.at() != null) {
             throw ProblemException.badRequest("the plan of a namespace must not have a start time in \"at\"");
         }

@@ -9,6 +9,7 @@ import io.latchkey.server.http.RolloutApiTestBase;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,32 @@ class AttentionApiTest extends RolloutApiTestBase {
 
         publish("picky", "max", "3");
         assertThat(attention("picky", "rejected", admin)).isEmpty();
+    }
+
+    @Test
+    void entries_beyond_the_limit_are_counted_and_listed_for_their_namespace() {
+        String reader = createUserWithRules("crowd-reader", "read crowd/");
+        ok(send("crowd/releases", "'changes': " + entries(0, 1_002, "'value': '1'")));
+        for (int from = 0; from < 1_002; from += 100) {
+            String id = "subscription-" + from;
+            ok(send(
+                    "crowd/subscriptions",
+                    "'id': '" + id + "', 'instance': '" + id + "', 'sequence': 1, 'waitMs': 0, 'rejected': "
+                            + entries(from, Math.min(from + 100, 1_002), "'version': 1, 'reason': 'no'")));
+        }
+
+        JsonObject all = ok(get("/api/v1/attention", reader));
+        assertThat(all.getJsonArray("rejected")).hasSize(1_000);
+        assertThat(all.getJsonObject("omitted")).isEqualTo(body("'crowd': 2"));
+        JsonObject one = ok(get("/api/v1/attention?namespace=crowd", reader));
+        assertThat(one.getJsonArray("rejected")).hasSize(1_002);
+        assertThat(one.fieldNames()).doesNotContain("omitted");
+    }
+
+    private static List<String> entries(int from, int to, String fields) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> "{'key': 'k" + i + "', " + fields + "}")
+                .toList();
     }
 
     @Test
