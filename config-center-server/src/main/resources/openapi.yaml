@@ -1221,7 +1221,7 @@ paths:
       operationId: resumeRollout
       x-permission: write NS/KEY
       summary: Resume a paused rollout
-      description: Restarts the hold after a manual pause. Accepts the current step after an automatic pause
+      description: Restarts the hold after a manual pause. After harm or missing evidence, repeats the step without the instances that caused the pause
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/RolloutNumber"
@@ -4410,13 +4410,15 @@ components:
         allowUnverified: {type: boolean, description: "If no application can give evidence at the start, run the holds and complete as unverified instead of waiting"}
     RolloutCoverage:
       type: array
-      description: Which applications must give evidence. It is decided before the first step
+      description: How the rollout treats each application. It is decided before the first step
       items:
         type: object
-        required: [application, role, blocking]
+        required: [application, required, onCrash, role, blocking]
         properties:
           application: {type: string, description: Empty for the instances that name no application}
-          role: {type: string, enum: [required, undecided, unsteady, crashing, unobservable, excluded, excused, still-crashing]}
+          required: {type: boolean, description: "Whether each step waits for its evidence. Before the first step, only if it turns out to run steadily"}
+          onCrash: {type: string, enum: [rollback, pause, ignore], description: What the crash of one of its canaries does}
+          role: {type: string, enum: [required, undecided, unsteady, crashing, unobservable, excluded, still-crashing], description: A label for these two facts}
           blocking: {type: boolean, description: True if resuming the paused rollout excuses this application}
     RolloutReach:
       type: object
@@ -4471,7 +4473,7 @@ components:
         step: {type: integer}
         author: {type: string}
         summary: {type: string, description: A description that contains no values}
-        cause: {type: string, enum: [rejected, unhealthy, crashed, no-evidence, gate, failed], description: "Why the server rolled back, paused or cancelled the rollout. On a resume, the cause that the user accepted"}
+        cause: {type: string, enum: [rejected, unhealthy, crashed, no-evidence, gate, failed], description: "Why the server rolled back, paused or cancelled the rollout. On a resume, the cause of the pause"}
         awaiting: {type: boolean, description: True on a pause that ends automatically when the missing evidence arrives}
         reportedBy: {type: string, description: The identity of the instance that caused the transition}
         instances: {type: array, items: {type: string}, description: The first 10 instances concerned}

@@ -31,7 +31,7 @@ public record DeliveryRemark(String key, int version, Kind kind, String reason) 
         UNCONFIRMED("unconfirmed: ", true),
         /** Nothing in the application has read the value. */
         UNREAD("unread: ", true),
-        /** The process is about to exit because its pool replaces it on schedule. The key and version are arbitrary. */
+        /** Sent by earlier Python and Node.js clients before a clean exit, and ignored. The key and version are arbitrary. */
         RECYCLED("recycled: ", true),
         /** Added by the server: the cluster has lost the key, so the client receives no values. The version is 0. */
         LOST("lost: ", true);

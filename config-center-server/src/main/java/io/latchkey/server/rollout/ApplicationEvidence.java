@@ -1,6 +1,5 @@
 package io.latchkey.server.rollout;
 
-import io.latchkey.server.rollout.Coverage.Role;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -9,6 +8,8 @@ import java.util.function.Predicate;
  *
  * @param name empty for the instances that name no application
  * @param processes sorted by name; includes those that have ended recently
+ * @param required whether a step needs evidence from it
+ * @param excluded whether the plan leaves it out, so that its instances are not canaries
  * @param generations how many times in succession its canaries were interrupted. A deployment replaces each process once,
  *     whereas a harmful value also stops the successors
  * @param exited the names of the canaries that have exited, the latest first, once for each generation
@@ -20,7 +21,8 @@ import java.util.function.Predicate;
 record ApplicationEvidence(
         String name,
         List<ProcessEvidence> processes,
-        Role role,
+        boolean required,
+        boolean excluded,
         Roster roster,
         int generations,
         List<String> exited,
@@ -57,16 +59,6 @@ record ApplicationEvidence(
                 .map(ProcessEvidence::name)
                 .distinct()
                 .toList();
-    }
-
-    /** Returns whether a step needs evidence from this application. */
-    boolean isJudged() {
-        return role == Role.REQUIRED
-                || (role == Role.UNDECIDED && (roster.hasCanary() || roster.vacancies(0) > 0 || size() > 0));
-    }
-
-    boolean excluded() {
-        return role == Role.EXCLUDED;
     }
 
     int vacancies() {

@@ -1,7 +1,6 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.delivery.SubscriberPresence;
-import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.ProcessEvidence.State;
 import io.latchkey.server.rollout.ProcessReport.Status;
 import io.latchkey.server.rollout.Roster.Loss;
@@ -92,8 +91,12 @@ final class ApplicationTracker {
      * @param transitionMs when the rollout's latest transition was first observed
      */
     record Moment(Rollout rollout, Coverage coverage, long nowMs, boolean reliable, long transitionMs) {
-        Role roleOf(String application) {
-            return rollout.spec().plan().exclude().contains(application) ? Role.EXCLUDED : coverage.roleOf(application);
+        boolean excludes(String application) {
+            return rollout.spec().plan().exclude().contains(application);
+        }
+
+        Treatment treatmentOf(String application) {
+            return excludes(application) ? Treatment.IGNORED : coverage.of(application);
         }
     }
 
@@ -255,11 +258,17 @@ final class ApplicationTracker {
                     representative,
                     sinceMs == NEVER ? 0 : moment.nowMs() - sinceMs));
         }
+        Roster roster = roster(moment);
+        boolean known = moment.coverage().treatments().containsKey(name)
+                || roster.hasCanary()
+                || roster.vacancies(0) > 0
+                || size > 0;
         return new ApplicationEvidence(
                 name,
                 all,
-                moment.roleOf(name),
-                roster(moment),
+                known && moment.treatmentOf(name).required(),
+                moment.excludes(name),
+                roster,
                 generations,
                 exited.stream().map(Exit::name).toList(),
                 othersExited,
@@ -313,10 +322,10 @@ final class ApplicationTracker {
 
         boolean isCanary(Moment moment) {
             return exposed
-                    && switch (moment.roleOf(name)) {
-                        case EXCLUDED, STILL_CRASHING -> false;
-                        case CRASHING -> startedWithValues;
-                        default -> true;
+                    && switch (moment.treatmentOf(name).onCrash()) {
+                        case ROLLBACK -> true;
+                        case PAUSE -> startedWithValues;
+                        case IGNORE -> false;
                     }
                     && report.observable()
                     && !contains(moment.rollout().canaries().waived(), report.name());

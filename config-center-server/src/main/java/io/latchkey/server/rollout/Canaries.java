@@ -97,7 +97,7 @@ public record Canaries(
         Set<String> staying = new HashSet<>();
         Map<String, Roster> nowRosters = new HashMap<>();
         for (ApplicationEvidence application : evidence.applications()) {
-            if (application.isJudged()) {
+            if (application.required()) {
                 nowRosters.put(application.name(), application.roster());
             }
             for (ProcessEvidence process : application.processes()) {
@@ -108,7 +108,6 @@ public record Canaries(
                 }
             }
         }
-        nowExposed.removeAll(evidence.retired());
         nowExposed.addAll(staying);
         boolean same = nowExposed.size() == exposed.size() && nowExposed.containsAll(exposed);
         return same && nowRosters.equals(rosters) && evidence.coverage().equals(coverage)

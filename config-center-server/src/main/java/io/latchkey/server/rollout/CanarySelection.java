@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,7 +69,7 @@ final class CanarySelection {
      */
     static boolean goesLast(ApplicationEvidence application, Evidence evidence) {
         return application.instances().size() == 1
-                && evidence.judged().stream()
+                && evidence.required().stream()
                         .anyMatch(other -> other.instances().size() > 1);
     }
 
@@ -78,7 +77,9 @@ final class CanarySelection {
     void startStep(RolloutStep step, Evidence evidence) {
         Set<String> connected = new HashSet<>();
         evidence.applications().forEach(application -> connected.addAll(application.instances()));
-        removeNames(name -> step.equals(RolloutStep.ALL) || !connected.contains(name));
+        names.removeIf(name -> step.equals(RolloutStep.ALL) || !connected.contains(name));
+        identities.keySet().retainAll(names);
+        characters = names.stream().mapToInt(String::length).sum();
         if (step.equals(RolloutStep.ALL)) {
             shares.clear();
             percent = GrayTargeting.ALL;
@@ -90,7 +91,7 @@ final class CanarySelection {
         List<ApplicationEvidence> applications = evidence.applications().stream()
                 .filter(each -> !each.excluded() && !each.instances().isEmpty())
                 // The list of names is limited, and small applications need it most.
-                .sorted(Comparator.comparing((ApplicationEvidence each) -> !each.isJudged())
+                .sorted(Comparator.comparing((ApplicationEvidence each) -> !each.required())
                         .thenComparingInt(each -> each.instances().size()))
                 .toList();
         Map<String, Integer> targets = StepSizes.targets(
@@ -100,7 +101,7 @@ final class CanarySelection {
                                 each.name(), each.instances().size(), each.size() > 0, selected(each)))
                         .toList());
         for (ApplicationEvidence each : applications) {
-            if (!each.isJudged() || !goesLast(each, evidence)) {
+            if (!each.required() || !goesLast(each, evidence)) {
                 grow(each, targets.getOrDefault(each.name(), 0));
             }
         }
@@ -175,27 +176,6 @@ final class CanarySelection {
                 identities.put(process.name(), process.identity());
             }
         }
-    }
-
-    /** Selects the successors of recycled workers. Returns whether there were any. */
-    boolean addHeirs(Evidence evidence) {
-        if (percent > 0 || evidence.heirs().isEmpty()) {
-            return false;
-        }
-        removeNames(evidence.retired()::contains);
-        evidence.heirs().forEach(this::add);
-        return !added.isEmpty();
-    }
-
-    private void removeNames(Predicate<String> test) {
-        names.removeIf(test);
-        identities.keySet().retainAll(names);
-        characters = names.stream().mapToInt(String::length).sum();
-    }
-
-    /** Selects a canary's name for the identity of this process instead. */
-    void transferTo(ProcessReport successor) {
-        identities.put(successor.instance(), successor.identity());
     }
 
     /**

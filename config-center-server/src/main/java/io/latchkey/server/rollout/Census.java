@@ -1,12 +1,12 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.delivery.SubscriberPresence;
-import io.latchkey.server.rollout.Coverage.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds the applications that are running steadily, before a rollout's first step. If a young process may be a short job
@@ -22,13 +22,20 @@ final class Census {
 
     private long deadlineMs = Long.MAX_VALUE;
 
+    private boolean undecided;
+
     private record Presence(long process, boolean connected) {}
 
     Census(RolloutTimeouts timeouts) {
         this.timeouts = timeouts;
     }
 
-    /** Returns the rollout's coverage with the current roles. An application that has become required stays so. */
+    /** Returns whether the last update left out an application because it is too early to tell. */
+    boolean isUndecided() {
+        return undecided;
+    }
+
+    /** Returns the rollout's coverage with the current treatments. An application that has become required stays so. */
     Coverage update(Rollout rollout, Collection<ProcessReport> reports, RolloutEvaluator.Round round) {
         Map<String, Population> populations = populations(reports, round);
         long oldestMs = populations.values().stream()
@@ -42,18 +49,25 @@ final class Census {
         long steadyMs = Math.min(timeouts.steadyMs(), hasWaited ? plan.holdMs() : Math.max(0, oldestMs / 2));
 
         Coverage stored = rollout.canaries().coverage();
-        Map<String, Role> roles = new HashMap<>(stored.roles());
-        roles.values().removeIf(role -> role != Role.REQUIRED);
-        boolean noneRequired = roles.isEmpty();
-        populations.forEach((name, each) ->
-                roles.putIfAbsent(name, plan.exclude().contains(name) ? Role.EXCLUDED : each.role(steadyMs)));
-        if (deadlineMs == Long.MAX_VALUE || (noneRequired && roles.containsValue(Role.REQUIRED))) {
+        Map<String, Treatment> treatments = new HashMap<>();
+        stored.required().forEach(name -> treatments.put(name, Treatment.REQUIRED));
+        boolean noneRequired = treatments.isEmpty();
+        populations.keySet().removeAll(Set.copyOf(plan.exclude()));
+        populations.forEach((name, each) -> {
+            if (each.isSteady(steadyMs)) {
+                treatments.put(name, Treatment.REQUIRED);
+            }
+        });
+        if (deadlineMs == Long.MAX_VALUE || (noneRequired && !treatments.isEmpty())) {
             deadlineMs = round.nowMs() + timeouts.steadyMs() + timeouts.graceMs();
         }
-        if (round.nowMs() >= deadlineMs) {
-            populations.forEach((name, each) -> roles.replace(name, Role.UNDECIDED, each.unsteadyRole()));
-        }
-        return stored.withRoles(roles);
+        populations.forEach((name, each) -> {
+            if (!each.mayBecomeSteady() || round.nowMs() >= deadlineMs) {
+                treatments.putIfAbsent(name, each.isCrashing() ? Treatment.CRASHING : Treatment.OPTIONAL);
+            }
+        });
+        undecided = !treatments.keySet().containsAll(populations.keySet());
+        return stored.withTreatments(treatments);
     }
 
     private Map<String, Population> populations(Collection<ProcessReport> reports, RolloutEvaluator.Round round) {
@@ -84,20 +98,15 @@ final class Census {
         /** The age of the oldest running process, or -1. */
         private long ageMs = -1;
 
-        private boolean observable;
-        private boolean recycles;
         private boolean mayConnect;
 
         void add(ProcessReport process, long forMs) {
             if (!process.observable()) {
                 return;
             }
-            observable = true;
             boolean recent = forMs < timeouts.graceMs();
-            mayConnect |= recent && (process.presence() != SubscriberPresence.LEFT || process.recycled());
-            if (process.recycled()) {
-                recycles = true;
-            } else if (process.tentative() && (recent || !process.isConnected())) {
+            mayConnect |= recent && process.presence() != SubscriberPresence.LEFT;
+            if (process.tentative() && (recent || !process.isConnected())) {
                 loads++;
             } else if (process.isConnected()
                     && !process.tentative()
@@ -112,21 +121,21 @@ final class Census {
             }
         }
 
-        Role role(long steadyMs) {
-            if (!observable) {
-                return Role.UNOBSERVABLE;
-            }
+        boolean isSteady(long steadyMs) {
             // One deployment ends as many processes as it starts.
-            long neededMs = recycles ? 0 : ended.size() > running ? timeouts.steadyMs() : steadyMs;
-            return ageMs >= neededMs ? Role.REQUIRED : running > 0 || mayConnect ? Role.UNDECIDED : unsteadyRole();
+            return ageMs >= (ended.size() > running ? timeouts.steadyMs() : steadyMs);
         }
 
-        Role unsteadyRole() {
+        boolean mayBecomeSteady() {
+            return running > 0 || mayConnect;
+        }
+
+        boolean isCrashing() {
             long crashes = ended.stream()
                     .filter(each -> each.presence() == SubscriberPresence.LOST)
                     .count();
             int failedStarts = running == 0 && ended.isEmpty() ? loads : 0;
-            return crashes + failedStarts >= LOOP_CRASHES_MIN ? Role.CRASHING : Role.UNSTEADY;
+            return crashes + failedStarts >= LOOP_CRASHES_MIN;
         }
     }
 }

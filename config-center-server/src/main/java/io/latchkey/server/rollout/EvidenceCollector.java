@@ -1,6 +1,5 @@
 package io.latchkey.server.rollout;
 
-import io.latchkey.server.rollout.Coverage.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,7 +14,6 @@ import java.util.TreeMap;
 final class EvidenceCollector {
     private final RolloutTimeouts timeouts;
     private final StartupFilter startups;
-    private final RecycleFilter recycling;
     private final Census census;
     private final Map<String, ApplicationTracker> trackers = new TreeMap<>();
 
@@ -33,7 +31,6 @@ final class EvidenceCollector {
     EvidenceCollector(RolloutTimeouts timeouts) {
         this.timeouts = timeouts;
         this.startups = new StartupFilter(timeouts);
-        this.recycling = new RecycleFilter(timeouts);
         this.census = new Census(timeouts);
     }
 
@@ -62,24 +59,18 @@ final class EvidenceCollector {
         Coverage coverage = step == 0
                 ? census.update(rollout, reports, round)
                 : rollout.canaries().coverage();
-        RecycleFilter.Result filtered = recycling.apply(startups.processes(reports, nowMs, settled && !first), nowMs);
         Map<String, List<ProcessReport>> byApplication = new HashMap<>();
-        List<ProcessReport> namesakes = new ArrayList<>();
-        for (ProcessReport report : filtered.processes()) {
+        for (ProcessReport report : startups.processes(reports, nowMs, settled && !first)) {
             // An impostor must neither hold up a step nor stand in for a canary.
             if (report.selected() || !report.namesake()) {
                 byApplication
                         .computeIfAbsent(report.application(), any -> new ArrayList<>())
                         .add(report);
-            } else if (report.isConnected()) {
-                namesakes.add(report);
             }
         }
         byApplication.keySet().forEach(name -> track(name, rollout, nowMs));
         rollout.canaries().rosters().keySet().forEach(name -> track(name, rollout, nowMs));
-        coverage.roles().keySet().stream()
-                .filter(name -> coverage.roleOf(name) == Role.REQUIRED)
-                .forEach(name -> track(name, rollout, nowMs));
+        coverage.required().forEach(name -> track(name, rollout, nowMs));
 
         ApplicationTracker.Moment moment =
                 new ApplicationTracker.Moment(rollout, coverage, nowMs, settled && !first, transitionMs);
@@ -91,11 +82,11 @@ final class EvidenceCollector {
         for (Map.Entry<String, ApplicationTracker> each : trackers.entrySet()) {
             boolean changed = each.getValue().update(byApplication.getOrDefault(each.getKey(), List.of()), moment);
             ApplicationEvidence application = each.getValue().evidence(moment);
-            interrupted |= changed && application.isJudged();
+            interrupted |= changed && application.required();
             applications.add(application);
         }
         for (ApplicationEvidence each : applications) {
-            if (each.processes().isEmpty() && !each.isJudged()) {
+            if (each.processes().isEmpty() && !each.required()) {
                 trackers.remove(each.name());
             }
         }
@@ -119,10 +110,8 @@ final class EvidenceCollector {
         return new Evidence(
                 applications,
                 starting,
-                namesakes,
-                filtered.heirs(),
-                filtered.retired(),
                 coverage,
+                step == 0 && census.isUndecided(),
                 settled,
                 nowMs - transitionMs,
                 hold);
@@ -130,10 +119,8 @@ final class EvidenceCollector {
 
     /** Earlier starters load their values without an application name, so such a load may belong to any application. */
     private static boolean isAwaited(String application, ApplicationTracker.Moment moment) {
-        Role role = moment.roleOf(application);
-        return role == Role.REQUIRED
-                || role == Role.UNDECIDED
-                || (application.isEmpty() && !moment.coverage().roles().containsKey(application));
+        return moment.treatmentOf(application).required()
+                || (application.isEmpty() && !moment.coverage().treatments().containsKey(application));
     }
 
     private void track(String application, Rollout rollout, long nowMs) {

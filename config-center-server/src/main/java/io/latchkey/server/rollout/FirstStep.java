@@ -1,12 +1,9 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.zab.tree.ZNode;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /** The conditions under which a rollout may expose its values for the first time. */
 record FirstStep(Rollout rollout, Observation seen) {
@@ -15,7 +12,7 @@ record FirstStep(Rollout rollout, Observation seen) {
 
     /** Returns whether it is not known yet which applications are running steadily. */
     boolean isUndecided() {
-        return seen.evidence().coverage().roles().containsValue(Role.UNDECIDED) || mayBeReconnecting();
+        return seen.evidence().undecided() || mayBeReconnecting();
     }
 
     /** A fault cannot have disconnected the subscribers of a namespace that was created after it. */
@@ -48,45 +45,28 @@ record FirstStep(Rollout rollout, Observation seen) {
      * now. Its values may have stopped them, and running the job again must not remove them from the required set.
      */
     List<String> missing() {
-        Coverage now = seen.evidence().coverage();
+        List<String> steady = seen.evidence().coverage().required();
         return new RolloutStore(seen.round().tree(), rollout.namespace())
                 .all().stream()
                         .filter(each -> !each.state().isActive() && !Collections.disjoint(each.keys(), rollout.keys()))
                         .takeWhile(each -> each.state() != RolloutState.COMPLETED)
                         .filter(each -> each.step() > 0)
-                        .flatMap(each -> each.canaries().coverage().roles().entrySet().stream())
-                        .filter(each -> each.getValue() == Role.REQUIRED)
-                        .map(Map.Entry::getKey)
-                        .filter(name -> now.roleOf(name) != Role.REQUIRED
+                        .flatMap(each -> each.canaries().coverage().required().stream())
+                        .filter(name -> !steady.contains(name)
                                 && !rollout.spec().plan().exclude().contains(name))
                         .distinct()
                         .sorted()
                         .toList();
     }
 
-    /** Returns whether a user has resumed an automatic pause, and so accepted the {@link #missing} applications. */
-    boolean wasResumed() {
-        List<RolloutEvent> events = rollout.events();
-        return IntStream.range(1, events.size())
-                .anyMatch(i -> events.get(i).type() == RolloutEvent.Transition.RESUMED
-                        && events.get(i).isRequested()
-                        && events.get(i - 1).awaiting());
-    }
-
     /** Explains why no application can give evidence. */
     String obstacle() {
-        Map<String, Role> roles = seen.evidence().coverage().roles();
         if (rollout.spec().plan().allowUnverified()) {
             return "no application is running steadily, and the previous rollout of these keys ended with a crash";
-        } else if (roles.containsValue(Role.CRASHING)) {
-            return "the applications that subscribe to the keys were already crashing";
-        } else if (roles.containsValue(Role.UNSTEADY)) {
-            return "no application that subscribes to the keys is running steadily";
-        } else if (seen.evidence().instances() == 0) {
-            return "no instance that subscribes to the keys is connected"; // The admin UI matches this text.
         }
-        return seen.evidence().applications().stream().allMatch(ApplicationEvidence::excluded)
-                ? "only excluded applications subscribe to the keys"
-                : "the instances use clients that cannot report their health";
+        return seen.evidence().instances() == 0
+                ? "no instance that subscribes to the keys is connected"
+                : "the applications that subscribe to the keys are not running steadily, are excluded, or use clients"
+                        + " that cannot report their health";
     }
 }

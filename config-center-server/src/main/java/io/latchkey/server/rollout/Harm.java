@@ -36,8 +36,8 @@ record Harm(
         List<ProcessEvidence> crashed = new ArrayList<>();
         for (ApplicationEvidence application : evidence.applications()) {
             for (ProcessEvidence each : application.processes()) {
-                boolean familiar =
-                        application.role().wasCrashing() && each.report().status() != ProcessReport.Status.REJECTED;
+                boolean familiar = wasCrashing(application.name(), evidence.coverage())
+                        && each.report().status() != ProcessReport.Status.REJECTED;
                 if (familiar != doubtful || (familiar && !each.canary())) {
                     continue;
                 }
@@ -52,7 +52,7 @@ record Harm(
         List<ProcessEvidence> harmed = new ArrayList<>(rejecting);
         harmed.addAll(crashed);
         if (harmed.isEmpty()) {
-            return evidence.judged().stream()
+            return evidence.required().stream()
                     .filter(Harm::isCrashLoop)
                     .map(each -> InstanceNames.distinct(each.exited()))
                     .map(names -> new Harm(
@@ -84,9 +84,11 @@ record Harm(
 
     /** Returns whether the application was failing like this before it received the values. */
     boolean isDoubtful(Coverage coverage) {
-        return cause != Cause.REJECTED
-                && report != null
-                && coverage.roleOf(report.application()).wasCrashing();
+        return cause != Cause.REJECTED && report != null && wasCrashing(report.application(), coverage);
+    }
+
+    private static boolean wasCrashing(String application, Coverage coverage) {
+        return coverage.of(application).onCrash() != Treatment.OnCrash.ROLLBACK;
     }
 
     /** Exits that look clean are a crash loop if only canaries exit, and none survives. Short jobs exit either way. */

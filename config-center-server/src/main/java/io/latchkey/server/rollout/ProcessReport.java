@@ -34,7 +34,6 @@ import java.util.Set;
  * @param acknowledging whether it has acknowledged any values. An HTTP client that exits immediately after loading them
  *     has not, and stays listed as connected for a while
  * @param parent whether it has forked, and so may only supervise the processes that use the values
- * @param recycled whether it has exited because its pool replaces it on schedule
  * @param sinceMs see {@link DeliveryAck#sinceMs}
  * @param key the key that it rejects or does not use, or empty
  * @param reason its reason for that, or empty
@@ -50,7 +49,6 @@ public record ProcessReport(
         boolean tentative,
         boolean acknowledging,
         boolean parent,
-        boolean recycled,
         long sinceMs,
         SubscriberPresence presence,
         Status status,
@@ -95,17 +93,11 @@ public record ProcessReport(
                 false,
                 false,
                 false,
-                false,
                 0,
                 SubscriberPresence.LOST,
                 Status.OFFLINE,
                 "",
                 "");
-    }
-
-    /** Returns the name that the process reports, without the identity that marks a namesake. */
-    String instance() {
-        return namesake ? name.substring(0, name.lastIndexOf(" (")) : name;
     }
 
     public boolean isConnected() {
@@ -191,8 +183,6 @@ public record ProcessReport(
                 subscriber.isPush() && subscriber.feed() != HttpSubscribers.FEED && ack.zxid() == 0,
                 ack.zxid() > 0,
                 subscriber.labels().containsKey(PARENT_LABEL),
-                ack.presence() == SubscriberPresence.LEFT
-                        && ack.refused().stream().anyMatch(each -> each.kind() == DeliveryRemark.Kind.RECYCLED),
                 ack.sinceMs(),
                 presence,
                 status,
@@ -237,7 +227,6 @@ public record ProcessReport(
                 tentative && other.tentative,
                 acknowledging || other.acknowledging,
                 parent,
-                (recycled || other.recycled) && presence == other.presence,
                 Math.min(sinceMs, other.sinceMs),
                 presence.compareTo(other.presence) <= 0 ? presence : other.presence,
                 first.status,
@@ -247,18 +236,6 @@ public record ProcessReport(
 
     /** Returns this report for a process that no server lists any longer. */
     ProcessReport lost() {
-        return with(id, SubscriberPresence.LOST, Status.OFFLINE, "", "");
-    }
-
-    ProcessReport pending() {
-        return with(id, SubscriberPresence.CONNECTED, Status.PENDING, "", "");
-    }
-
-    ProcessReport withId(long other) {
-        return with(other, presence, status, key, reason);
-    }
-
-    private ProcessReport with(long id, SubscriberPresence presence, Status status, String key, String reason) {
         return new ProcessReport(
                 id,
                 name,
@@ -270,12 +247,11 @@ public record ProcessReport(
                 false,
                 acknowledging,
                 parent,
-                recycled,
                 sinceMs,
-                presence,
-                status,
-                key,
-                reason);
+                SubscriberPresence.LOST,
+                Status.OFFLINE,
+                "",
+                "");
     }
 
     /** Returns the instances that exited cleanly, or have acknowledged this zxid on all their connections. */

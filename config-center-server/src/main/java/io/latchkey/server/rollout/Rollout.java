@@ -114,14 +114,6 @@ public record Rollout(
         return !retained.isEmpty();
     }
 
-    /** Returns whether a user has accepted the current step by resuming it against the evidence. */
-    boolean isStepAccepted() {
-        RolloutEvent.Cause cause = latest().cause();
-        return latest().type() == RolloutEvent.Transition.RESUMED
-                && cause != null
-                && cause != RolloutEvent.Cause.FAILED;
-    }
-
     /** Returns the rollout after a transition. */
     Rollout after(RolloutEvent event) {
         if (!state().isActive()) {

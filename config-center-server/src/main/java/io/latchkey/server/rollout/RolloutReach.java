@@ -3,7 +3,6 @@ package io.latchkey.server.rollout;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
-import io.latchkey.server.rollout.Coverage.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Predicts how many instances each step of a plan reaches, if the connected instances stay as they are. */
 public final class RolloutReach {
@@ -23,11 +23,7 @@ public final class RolloutReach {
         this.plan = plan;
     }
 
-    public static JsonObject of(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
-        return count(plan, keys, subscriptions).json();
-    }
-
-    private static RolloutReach count(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
+    public static RolloutReach of(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
         RolloutReach reach = new RolloutReach(plan);
         for (SubscriberEntry entry : ProcessReport.subscribingTo(keys, subscriptions)) {
             if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
@@ -37,15 +33,9 @@ public final class RolloutReach {
         return reach;
     }
 
-    /** Predicts the roles of the connected applications. Only the leader decides which are running steadily. */
-    public static Map<String, Role> roles(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
-        RolloutReach reach = count(plan, keys, subscriptions);
-        Map<String, Role> roles = new TreeMap<>();
-        for (String name : reach.instances.keySet()) {
-            Role role = reach.observable.contains(name) ? Role.UNDECIDED : Role.UNOBSERVABLE;
-            roles.put(name, plan.exclude().contains(name) ? Role.EXCLUDED : role);
-        }
-        return roles;
+    /** Returns for each connected application whether any of its clients can give evidence. */
+    public Map<String, Boolean> observable() {
+        return instances.keySet().stream().collect(Collectors.toMap(name -> name, observable::contains));
     }
 
     private void add(ConfigSubscriber subscriber) {
@@ -55,7 +45,7 @@ public final class RolloutReach {
         }
     }
 
-    private JsonObject json() {
+    public JsonObject json() {
         int total = instances.values().stream().mapToInt(Set::size).sum();
         JsonArray steps = new JsonArray();
         Map<String, Integer> selected = new HashMap<>();

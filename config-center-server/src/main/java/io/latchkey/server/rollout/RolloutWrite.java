@@ -330,11 +330,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
                         rollout + " has changed (now version " + rollout.eventCount()
                                 + "); nothing was changed. Review its status and retry");
             }
-            // Otherwise any writer could skip every hold by running one instance that never responds.
-            boolean mayAccept =
-                    !NamespaceSettings.rolloutPolicy(config.tree(), namespace).required()
-                            || rollout.spec().provenance().approval().rolloutWaived();
-            Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept);
+            Rollout next = action.applyTo(rollout, by.note(), nowMs);
             if (next != null && action == UserAction.PROMOTE && !by.approval().isOverridden()) {
                 requireNoPolicy(config);
             } else if (next != null && action == UserAction.RESUME && rollout.isScheduled()) {

@@ -22,7 +22,7 @@ final class StepPolicy {
     private final RolloutPlan plan;
     private final Observation seen;
     private final Evidence evidence;
-    private final List<ApplicationEvidence> judged;
+    private final List<ApplicationEvidence> required;
     private final GrayTargeting audience;
     private final CanarySelection selection;
     private final Map<String, Roster> rosters = new HashMap<>();
@@ -32,7 +32,7 @@ final class StepPolicy {
         this.plan = rollout.spec().plan();
         this.seen = seen;
         this.evidence = seen.evidence();
-        this.judged = evidence.judged();
+        this.required = evidence.required();
         this.audience = audience;
         this.selection = new CanarySelection(audience, Objects.hash(rollout.namespace(), rollout.number()));
     }
@@ -45,7 +45,7 @@ final class StepPolicy {
         Harm harm = Harm.find(evidence, rollout.canaries().waived());
         // A pause for harm is not repeated, but it must not prevent a rollback.
         boolean handled = harm != null && pausedFor != null && pausedFor.isHarm() && onlyPauses(harm);
-        if (harm != null && !handled && !(rollout.isStepAccepted() && harm.report() == null)) {
+        if (harm != null && !handled) {
             return onHarm(harm);
         } else if (closeInvitations()) {
             return withSelection(rollout);
@@ -55,27 +55,18 @@ final class StepPolicy {
             return beforeFirstStep();
         } else if (rollout.isAtGate() && rollout.latest().cause() != Cause.GATE) {
             return startStep(rollout.step() - 1); // Resuming any other pause does not decide the gate.
-        } else if (rollout.isStepAccepted()) {
+        } else if (rollout.isAtGate()) {
             // Passing a gate accepts nothing about the canaries, so one that has just disconnected must not be outrun.
-            return rollout.latest().cause() == Cause.GATE && (isAnyCanaryLost() || !evidence.settled())
-                    ? null
-                    : advance();
+            return isAnyCanaryLost() || !evidence.settled() ? null : advance();
         } else if (rollout.isRepeated()) {
             return startStep(rollout.step());
-        } else if (selection.addHeirs(evidence)) {
-            return withSelection(rollout);
-        }
-        List<ProcessReport> successors = CanarySuccessors.find(seen, audience);
-        if (!successors.isEmpty()) {
-            successors.forEach(selection::transferTo);
-            return withSelection(rollout);
         }
         List<String> silent = canaries(each -> each.isCanaryWith(Status.PENDING)
                 && each.statusMs() >= seen.timeouts().timeoutMs());
         if (!silent.isEmpty()) {
             return stop(lackOfEvidence(InstanceNames.describe(silent) + " did not respond"), silent, limitedTo(silent));
         }
-        for (ApplicationEvidence each : judged) {
+        for (ApplicationEvidence each : required) {
             if (each.generations() >= Harm.GENERATIONS_MAX) {
                 String summary = "the canaries of " + each.describe() + " keep exiting or disconnecting";
                 return stop(lackOfEvidence(summary), List.of(), List.of(each.name()));
@@ -103,22 +94,19 @@ final class StepPolicy {
             return null;
         }
         List<String> missing = first.missing();
-        if (!missing.isEmpty() && !first.wasResumed()) {
+        if (!missing.isEmpty() && !rollout.isUnverified()) {
             String summary =
                     "application '" + missing.get(0) + "' is not running steadily, and the values of an earlier"
                             + " rollout of these keys may have stopped it";
             return isWithinGrace() ? null : await(summary, List.of(), missing);
-        } else if (judged.isEmpty()
-                && !rollout.isUnverified()
-                && !rollout.isStepAccepted()
-                && (isWithinGrace() || !first.mayStartUnverified())) {
+        } else if (required.isEmpty() && !rollout.isUnverified() && (isWithinGrace() || !first.mayStartUnverified())) {
             return awaitInstances();
         } else if (rollout.state() == RolloutState.PAUSED) {
             return resume();
         }
         Decision start = advance();
         Coverage closed = evidence.coverage()
-                .closedWith(judged.stream().map(ApplicationEvidence::name).toList(), !missing.isEmpty());
+                .closedWith(required.stream().map(ApplicationEvidence::name).toList(), !missing.isEmpty());
         return new Decision(start.next().withCoverage(closed), start.audience());
     }
 
@@ -131,7 +119,7 @@ final class StepPolicy {
     }
 
     private boolean anyCanary(Predicate<ProcessEvidence> test) {
-        return judged.stream().anyMatch(application -> application.any(each -> each.canary() && test.test(each)));
+        return required.stream().anyMatch(application -> application.any(each -> each.canary() && test.test(each)));
     }
 
     private boolean isAnyCanaryLost() {
@@ -143,7 +131,7 @@ final class StepPolicy {
     private List<String> canaries(Predicate<ProcessEvidence> test) {
         return !anyCanary(test)
                 ? List.of()
-                : InstanceNames.of(judged.stream()
+                : InstanceNames.of(required.stream()
                         .flatMap(application -> application.processesThat(test).stream())
                         .toList());
     }
@@ -169,7 +157,7 @@ final class StepPolicy {
 
     /** Returns the required applications that have no other instances than these. */
     private List<String> limitedTo(List<String> instances) {
-        return judged.stream()
+        return required.stream()
                 .filter(application -> application.any(each -> instances.contains(each.name()))
                         && instances.containsAll(application.instances()))
                 .map(ApplicationEvidence::name)
@@ -205,15 +193,15 @@ final class StepPolicy {
     private @Nullable Decision duringHold() {
         if (evidence.hold() == Evidence.Hold.UNOBSERVED) {
             return restartHold("a server failed, restarted or stalled");
-        } else if (evidence.hold() == Evidence.Hold.INTERRUPTED || (judged.isEmpty() && !rollout.isUnverified())) {
+        } else if (evidence.hold() == Evidence.Hold.INTERRUPTED || (required.isEmpty() && !rollout.isUnverified())) {
             return restartHold("canaries restarted, exited or reconnected");
         }
-        for (ApplicationEvidence each : judged) {
+        for (ApplicationEvidence each : required) {
             if (!each.holdKept() || (each.vacancies() > 0 && !each.awaitsSuccessor())) {
                 return restartHold("no canary of " + each.describe() + " has used the values since the hold started");
             }
         }
-        if (judged.stream().anyMatch(ApplicationEvidence::awaitsSuccessor)) {
+        if (required.stream().anyMatch(ApplicationEvidence::awaitsSuccessor)) {
             return null;
         } else if (evidence.hold() == Evidence.Hold.ELAPSED) {
             return new Decision(rollout, audience);
@@ -231,7 +219,7 @@ final class StepPolicy {
         RolloutStep step = plan.steps().get(rollout.step() - 1);
         if (step.equals(RolloutStep.ALL) && !audience.equals(CanarySelection.EVERY_INSTANCE)) {
             return paused ? resume() : startStep(rollout.step()); // A restore has emptied the audience.
-        } else if (judged.isEmpty()) {
+        } else if (required.isEmpty()) {
             return !rollout.isUnverified() ? awaitInstances() : paused ? resume() : startHold();
         } else if (anyCanary(each -> each.isCanaryWith(Status.PENDING))) {
             return null;
@@ -254,7 +242,7 @@ final class StepPolicy {
 
     /** Returns the needs of the applications, the most urgent first. */
     private List<Need> needs() {
-        List<Need> needs = judged.stream()
+        List<Need> needs = required.stream()
                 .map(each -> Need.of(each, selection, seen.timeouts()))
                 .sorted(Comparator.comparing(Need::kind))
                 .toList();
@@ -302,7 +290,7 @@ final class StepPolicy {
         List<String> using = canaries(ProcessEvidence::isWitness);
         int total = evidence.instances();
         List<String> overriding = canaries(each -> each.isWitness() && each.isCanaryWith(Status.OVERRIDDEN));
-        String summary = judged.isEmpty()
+        String summary = required.isEmpty()
                 ? "no instance is observed"
                 : using.size() + " of " + total + " applied"
                         + (overriding.isEmpty() ? "" : ", but overridden in " + InstanceNames.describe(overriding));
@@ -325,7 +313,7 @@ final class StepPolicy {
 
     private Decision startStep(int number) {
         selection.startStep(plan.steps().get(number - 1), evidence);
-        for (ApplicationEvidence each : judged) {
+        for (ApplicationEvidence each : required) {
             boolean hasCanary = each.any(process -> process.report().observable() && selection.includes(process));
             rosters.put(each.name(), each.roster().forNextStep(each.size(), hasCanary));
         }
@@ -350,7 +338,7 @@ final class StepPolicy {
     /** Records the processes of new canaries with their selection, because a new leader may find only the survivors. */
     private void countAddedProcesses() {
         Set<String> added = Set.copyOf(selection.added());
-        for (ApplicationEvidence application : judged) {
+        for (ApplicationEvidence application : required) {
             Map<String, Integer> counts = new HashMap<>();
             application.processes().stream()
                     .filter(each -> each.isConnected() && each.report().observable() && added.contains(each.name()))

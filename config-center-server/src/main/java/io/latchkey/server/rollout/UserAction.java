@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public enum UserAction {
     PAUSE(Transition.PAUSED),
     RESUME(Transition.RESUMED),
-    /** Starts a paused step again. Unlike a resume, it accepts nothing. */
+    /** Starts a paused step again. Unlike a resume, it excuses no instance or application. */
     REPEAT(Transition.REPEATED),
     /** Publishes the values to all instances now. */
     PROMOTE(Transition.COMPLETED),
@@ -26,11 +26,10 @@ public enum UserAction {
     /**
      * Returns the rollout after this action, or null if it is already in the requested state.
      *
-     * @param mayAccept whether a resume may pass a step without evidence. Otherwise it only excuses the suspects
      * @throws ConfigWriteException if its state does not allow the action
      */
     @Nullable
-    Rollout applyTo(Rollout rollout, Note note, long nowMs, boolean mayAccept) {
+    Rollout applyTo(Rollout rollout, Note note, long nowMs) {
         RolloutState state = rollout.state();
         // Pausing a rollout that the evidence or a gate's check would continue makes the pause last.
         boolean mayContinue = rollout.latest().awaiting()
@@ -67,17 +66,14 @@ public enum UserAction {
         } else if (event.type() != Transition.RESUMED) {
             return rollout.after(event);
         }
-        RolloutEvent.Cause cause = rollout.latest().cause();
-        boolean unproven = rollout.isPausedUnproven();
-        RolloutEvent resumed = !unproven || mayAccept
-                ? event.withCause(cause)
-                : rollout.step() == 0 ? event : event.as(Transition.REPEATED);
         Canaries canaries = rollout.canaries().waivingSuspects();
-        Rollout next = rollout.after(resumed).withCanaries(canaries);
-        return unproven
-                ? next.withCoverage(canaries.coverage()
-                        .afterResume(mayAccept || canaries.rosters().isEmpty()))
-                : next;
+        if (!rollout.isPausedUnproven()) {
+            return rollout.after(event.withCause(rollout.latest().cause())).withCanaries(canaries);
+        }
+        // If this passed the step, any writer could skip every hold by running one instance that never responds.
+        return rollout.after(rollout.step() == 0 ? event : event.as(Transition.REPEATED))
+                .withCanaries(canaries)
+                .withCoverage(canaries.coverage().afterResume(canaries.rosters().isEmpty()));
     }
 
     static String summary(String author) {

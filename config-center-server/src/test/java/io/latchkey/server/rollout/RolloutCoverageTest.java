@@ -7,15 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HttpSubscribers;
-import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.SimulatedRollout.Instance;
 import io.latchkey.server.rollout.SimulatedRollout.Reaction;
+import io.latchkey.server.rollout.Treatment.OnCrash;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,8 +43,8 @@ class RolloutCoverageTest {
         assertThat(shop.rollout().isUnverified()).isEqualTo(unverified);
     }
 
-    private Role roleOf(String application) {
-        return shop.rollout().canaries().coverage().roleOf(application);
+    private Treatment treatmentOf(String application) {
+        return shop.rollout().canaries().coverage().of(application);
     }
 
     @Test
@@ -57,7 +59,7 @@ class RolloutCoverageTest {
         shop.gossipSynced = true;
         shop.reactions = subscriber -> Reaction.REJECTS;
         shop.runUntil(rollout -> rollout.step() == 1);
-        assertThat(roleOf("app")).isEqualTo(Role.REQUIRED);
+        assertThat(treatmentOf("app")).isEqualTo(Treatment.REQUIRED);
 
         shop.gossipSynced = false;
         assertOutcome(RolloutState.ROLLED_BACK, false);
@@ -91,7 +93,7 @@ class RolloutCoverageTest {
         assertOutcome(RolloutState.PAUSED, false);
         shop.act(UserAction.RESUME);
         assertOutcome(RolloutState.COMPLETED, true);
-        assertThat(roleOf("app")).isEqualTo(Role.EXCUSED);
+        assertThat(treatmentOf("app")).isEqualTo(Treatment.OPTIONAL);
     }
 
     @Test
@@ -115,7 +117,7 @@ class RolloutCoverageTest {
         shop.start("all").run(3 * TICK_MS);
         shop.reconnect(slow);
         shop.runToHold(1);
-        assertThat(roleOf("slow")).isEqualTo(Role.REQUIRED);
+        assertThat(treatmentOf("slow")).isEqualTo(Treatment.REQUIRED);
     }
 
     @Test
@@ -226,26 +228,36 @@ class RolloutCoverageTest {
         assertOutcome(RolloutState.PAUSED, false);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 4})
-    void workers_that_are_recycled_within_each_hold_give_evidence(int workers) {
-        IntStream.range(0, workers)
-                .forEach(i -> shop.repeat("tasks", 20_000 + i * TICK_MS, 18_000 + i * TICK_MS, Instance::recycle));
-        shop.run(120_000);
+    @Test
+    void pool_whose_workers_do_not_outlive_a_hold_pauses_until_it_is_excused() {
+        IntStream.range(0, 4)
+                .forEach(
+                        i -> shop.repeat("tasks", 60_000 + i * TICK_MS, 58_000 + i * TICK_MS, each -> each.stop(true)));
+        shop.run(240_000);
         shop.holdMs = 300_000;
-        shop.start("1,all").runToHold(1);
-        shop.run(200_000);
-        assertThat(shop.canaries()).hasSizeLessThanOrEqualTo(1);
-        assertThat(shop.rollout().canaries().exposed()).hasSize(1);
-        assertOutcome(RolloutState.COMPLETED, false);
+        shop.start("1,all");
+        assertOutcome(RolloutState.PAUSED, false);
+        shop.act(UserAction.RESUME);
+        assertOutcome(RolloutState.COMPLETED, true);
     }
 
-    @Test
-    void recycled_worker_without_a_successor_gives_no_evidence() {
-        service(1);
-        shop.start("all").runToHold(1);
-        shop.fleet.get(0).recycle();
-        assertOutcome(RolloutState.PAUSED, false);
+    /** Servers of both releases read and write the record during a rolling upgrade. */
+    @ParameterizedTest
+    @CsvSource({
+        "required,       true,  ROLLBACK, required",
+        "unsteady,       false, ROLLBACK, unsteady",
+        "unobservable,   false, ROLLBACK, unsteady",
+        "excluded,       false, ROLLBACK, unsteady",
+        "excused,        false, ROLLBACK, unsteady",
+        "crashing,       false, PAUSE,    crashing",
+        "still-crashing, false, IGNORE,   still-crashing",
+        "undecided,      true,  ROLLBACK,"
+    })
+    void every_stored_role_is_read_as_its_two_facts(String role, boolean required, OnCrash onCrash, String written) {
+        Coverage coverage = Coverage.decode(JsonObject.of("roles", JsonObject.of("app", role)));
+
+        assertThat(coverage.of("app")).isEqualTo(new Treatment(required, onCrash));
+        assertThat(coverage.json().getJsonObject("roles").getString("app")).isEqualTo(written);
     }
 
     @ParameterizedTest

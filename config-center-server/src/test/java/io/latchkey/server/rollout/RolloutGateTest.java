@@ -108,8 +108,7 @@ class RolloutGateTest {
     }
 
     @Test
-    void resuming_a_required_rollout_after_a_hung_canary_does_not_skip_the_hold() {
-        shop.requireRollouts();
+    void resuming_after_a_hung_canary_does_not_skip_the_hold() {
         shop.reactions = subscriber ->
                 shop.exposed.size() == 1 ? SimulatedRollout.Reaction.HANGS : SimulatedRollout.Reaction.APPLIES;
         assertThat(shop.start("1,all").runToOutcome().cause()).isEqualTo(Cause.NO_EVIDENCE);

@@ -42,7 +42,6 @@ class RolloutPolicyTest {
                 .containsExactly(type, cause, step);
     }
 
-    /** argoproj/argo-rollouts#3765 */
     @ParameterizedTest
     @CsvSource({"CRASHES,same", "CRASHES,new", "CRASHES,none", "EXITS,same", "EXITS,new", "EXITS,none"})
     void crash_looping_canaries_cause_a_rollback(Reaction reaction, String nameAfterRestart) {
@@ -57,7 +56,6 @@ class RolloutPolicyTest {
         assertThat(shop.canaries()).isEmpty();
     }
 
-    /** argoproj/argo-rollouts#3756 */
     @Test
     void aborting_while_paused_ends_the_rollout_once() {
         shop.start("1,all").runToHold(1);
@@ -70,7 +68,6 @@ class RolloutPolicyTest {
         assertThat(shop.canaries()).isEmpty();
     }
 
-    /** argoproj/argo-rollouts#261 */
     @ParameterizedTest
     @EnumSource(names = {"HANGS", "NEEDS_RESTART", "REJECTS", "CRASHES"})
     void resuming_after_an_automatic_pause_does_not_pause_for_the_same_instance_again(Reaction reaction) {
@@ -83,7 +80,6 @@ class RolloutPolicyTest {
         assertOutcome(Transition.COMPLETED, null, 3);
     }
 
-    /** argoproj/argo-rollouts#3711 */
     @Test
     void paused_time_counts_neither_toward_the_hold_nor_toward_a_deadline() {
         shop.start("1,all").runToHold(1);
@@ -97,7 +93,6 @@ class RolloutPolicyTest {
         assertOutcome(Transition.COMPLETED, null, 2);
     }
 
-    /** argoproj/argo-rollouts#1466, #180 and #2758 */
     @Test
     void rollout_without_instances_pauses_for_lack_of_evidence() {
         shop = new SimulatedRollout(0).start("25%,all");
@@ -108,7 +103,6 @@ class RolloutPolicyTest {
         assertThat(shop.add("app", "late").value()).isEqualTo(OLD);
     }
 
-    /** fluxcd/flagger#1931 */
     @ParameterizedTest
     @ValueSource(strings = {"abort", OLD, "urgent"})
     void in_flight_promotion_fails_after_a_concurrent_abort_or_publish(String intervention) {
@@ -130,7 +124,6 @@ class RolloutPolicyTest {
         assertThat(shop.canaries()).isEmpty();
     }
 
-    /** fluxcd/flagger#616 */
     @Test
     void direct_publish_supersedes_the_rollout_and_reaches_all_instances() {
         shop.start("50%,all").runToHold(1);
@@ -140,7 +133,6 @@ class RolloutPolicyTest {
         assertThat(shop.fleet).extracting(Instance::value).containsOnly("urgent");
     }
 
-    /** fluxcd/flagger#1186 */
     @Test
     void on_harm_pause_keeps_the_canaries_instead_of_rolling_back() {
         shop.reactions = subscriber -> Reaction.REJECTS;

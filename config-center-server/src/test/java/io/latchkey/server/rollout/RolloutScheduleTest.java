@@ -70,7 +70,7 @@ class RolloutScheduleTest {
             boolean passed = after.step() > before.step()
                     || (after.state() == RolloutState.COMPLETED
                             && before.state().isActive());
-            if (passed && before.step() > 0 && !before.isStepAccepted()) {
+            if (passed && before.step() > 0) {
                 assertThat(shop.nowMs - holdFromMs).as("an uninterrupted hold").isGreaterThanOrEqualTo(HOLD_MS);
             }
             if (after.isHolding() && after.eventCount() != before.eventCount()) {

@@ -113,17 +113,6 @@ final class SimulatedRollout {
             fleet.remove(this);
         }
 
-        /** Exits as a worker that its pool replaces on schedule. */
-        void recycle() {
-
-            deliveries.acknowledge(
-                    subscriber,
-                    tree.zxid(),
-                    0,
-                    List.of(new DeliveryRemark(KEY.key(), 0, DeliveryRemark.Kind.RECYCLED, "task limit")));
-            stop(true);
-        }
-
         /** Returns the value that the server delivers to it. */
         String value() {
             if (valueZxid != tree.zxid()) {

@@ -15,7 +15,6 @@ import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.rollout.Coverage;
-import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.EnumNames;
 import io.latchkey.server.rollout.ProcessReport;
 import io.latchkey.server.rollout.Rollout;
@@ -25,6 +24,7 @@ import io.latchkey.server.rollout.RolloutReach;
 import io.latchkey.server.rollout.RolloutSpec;
 import io.latchkey.server.rollout.RolloutState;
 import io.latchkey.server.rollout.RolloutStore;
+import io.latchkey.server.rollout.Treatment;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;
@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The API form of a namespace's rollouts, limited to the keys that the caller may read. */
 record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader reader, long nowMs) {
@@ -128,42 +129,59 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
     /** Describes a rollout that has not been created. */
     JsonObject preview(RolloutPlan plan, Collection<String> keys, DeliveryTable deliveries) {
         List<SubscriberEntry> subscriptions = deliveries.withDeparted(store.tree(), store.namespace());
+        RolloutReach reach = reach(plan, keys, subscriptions);
         return new JsonObject()
                 .put("namespace", store.namespace())
                 .mergeIn(plan.json())
-                .put("reach", reach(plan, keys, subscriptions))
-                .put("coverage", coverage(predictedRoles(plan, keys, subscriptions), List.of()));
+                .put("reach", reach.json())
+                .put(
+                        "coverage",
+                        coverage(
+                                plan,
+                                Coverage.NONE,
+                                reach.observable(),
+                                reach.observable().keySet(),
+                                false));
     }
 
-    private Map<String, Role> predictedRoles(
-            RolloutPlan plan, Collection<String> keys, List<SubscriberEntry> subscriptions) {
-        return plan.steps().isEmpty()
-                ? Map.of()
-                : RolloutReach.roles(plan, keys.stream().filter(this::canRead).toList(), visible(subscriptions));
-    }
-
-    private JsonArray coverage(Rollout rollout, List<SubscriberEntry> subscriptions) {
+    private JsonArray coverage(Rollout rollout, RolloutReach reach) {
         Coverage coverage = rollout.canaries().coverage();
-        Map<String, Role> connected =
-                predictedRoles(rollout.spec().plan(), rollout.spec().keyNames(), subscriptions);
-        Map<String, Role> roles = new TreeMap<>(coverage.roles());
+        Map<String, Boolean> connected = reach.observable();
+        Set<String> names = new HashSet<>(coverage.treatments().keySet());
         if (!rollout.keys().stream().allMatch(caller::canReadKey)) {
-            roles.keySet().retainAll(connected.keySet());
+            names.retainAll(connected.keySet());
         }
         if (rollout.state().isActive()) {
-            connected.forEach((name, role) ->
-                    roles.putIfAbsent(name, role == Role.UNDECIDED && coverage.closed() ? Role.UNSTEADY : role));
+            names.addAll(connected.keySet());
         }
-        return coverage(roles, rollout.isPausedUnproven() ? coverage.blocking() : List.of());
+        return coverage(rollout.spec().plan(), coverage, connected, names, rollout.isPausedUnproven());
     }
 
-    private static JsonArray coverage(Map<String, Role> roles, List<String> blocking) {
+    /** @param observable see {@link RolloutReach#observable} */
+    private static JsonArray coverage(
+            RolloutPlan plan, Coverage coverage, Map<String, Boolean> observable, Set<String> names, boolean paused) {
         return ApiJson.array(
-                roles.entrySet().stream(),
-                each -> new JsonObject()
-                        .put("application", each.getKey())
-                        .put("role", EnumNames.of(each.getValue()))
-                        .put("blocking", blocking.contains(each.getKey())));
+                plan.steps().isEmpty() ? Stream.empty() : names.stream().sorted(), (String name) -> {
+                    Treatment treatment = coverage.of(name);
+                    String role = treatment.role();
+                    boolean undecided =
+                            !coverage.closed() && !coverage.treatments().containsKey(name);
+                    if (plan.exclude().contains(name)) {
+                        treatment = Treatment.IGNORED;
+                        role = "excluded";
+                    } else if (!observable.getOrDefault(name, true) && (undecided || !treatment.required())) {
+                        treatment = Treatment.IGNORED;
+                        role = "unobservable";
+                    } else if (undecided) {
+                        role = "undecided";
+                    }
+                    return new JsonObject()
+                            .put("application", name)
+                            .put("required", treatment.required())
+                            .put("onCrash", EnumNames.of(treatment.onCrash()))
+                            .put("role", role)
+                            .put("blocking", paused && coverage.blocking().contains(name));
+                });
     }
 
     /** Counts the connected instances that report each gray value as unread. */
@@ -193,7 +211,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
         });
     }
 
-    private JsonObject reach(RolloutPlan plan, Collection<String> keys, List<SubscriberEntry> subscriptions) {
+    private RolloutReach reach(RolloutPlan plan, Collection<String> keys, List<SubscriberEntry> subscriptions) {
         return RolloutReach.of(plan, keys.stream().filter(this::canRead).toList(), visible(subscriptions));
     }
 
@@ -237,15 +255,16 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                 .sorted()
                 .toList();
         JsonObject json = summary(rollout);
+        RolloutReach reach = reach(rollout.spec().plan(), rollout.spec().keyNames(), subscriptions);
         if (rollout.state().isActive()) {
-            json.put("reach", reach(rollout.spec().plan(), rollout.spec().keyNames(), subscriptions));
+            json.put("reach", reach.json());
         }
         return json.put("events", ApiJson.array(rollout.events(), event -> event(rollout, event)))
                 .put("changes", changes)
                 .put("instances", gray == null ? new JsonArray() : instances(rollout, connected, reports))
                 .mergeIn(counts(connected.values()))
                 .put("applications", applications(rollout, connected.values()))
-                .put("coverage", coverage(rollout, subscriptions))
+                .put("coverage", coverage(rollout, reach))
                 .put("unread", gray == null ? new JsonArray() : unread(gray, subscriptions))
                 .put("unobservable", new JsonArray(unobservable))
                 .put("anonymous", deliveries.anonymous().count(store.namespace()))

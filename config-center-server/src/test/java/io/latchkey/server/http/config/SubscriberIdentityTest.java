@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports count only for the identity that sent them, and only for the keys that it may read and was sent. */
 @Tag("e2e")
@@ -177,30 +175,6 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         assertThat(new JsonObject(canary.poll()).getBoolean("reset")).isFalse();
         assertThat(describe(read("rotated/rollouts/1").getJsonArray("instances"), "instance", "state"))
                 .containsExactly("shop-1 applied");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"renamed, shop-2, service", "narrowed, shop, service:narrowed"})
-    void a_canary_regains_its_place_with_another_token(String namespace, String name, String role) throws Exception {
-        publish(namespace, "pool");
-        Subscriber unrelated = new Subscriber(namespace, "shop-1", token("reports", "viewer"));
-        Subscriber restarted = new Subscriber(namespace, "shop-1", token(name, role));
-        Subscriber canary = new Subscriber(namespace, "shop-1", token("shop", "service"));
-        canary.poll();
-        JsonObject start = new JsonObject(
-                "{\"steps\":[\"1\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
-        post(API + namespace + "/rollouts", start, admin);
-        Waiting.until("the canary has the value", () -> canary.poll().contains("twenty"));
-        canary.close();
-
-        Waiting.until("the restarted canary has the value", () -> {
-            assertThat(unrelated.poll()).doesNotContain("twenty");
-            return restarted.poll().contains("twenty");
-        });
-        Waiting.until("the hold starts", () -> {
-            restarted.poll();
-            return read(namespace + "/rollouts/1").containsKey("holdRemainingMs");
-        });
     }
 
     @Test
