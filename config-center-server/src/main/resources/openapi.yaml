@@ -2412,7 +2412,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [serverId, heapBytes, dataBytes, dataBytesMax, namespaces, znodes, accounts]
+                required: [serverId, heapBytes, dataBytes, dataBytesMax, namespaceBytes, sessionScopedBytes, namespaces, znodes, scopes, accounts]
                 properties:
                   serverId: {type: integer}
                   heapBytes: {type: integer, format: int64}
@@ -2424,6 +2424,7 @@ paths:
                     type: array
                     items:
                       type: object
+                      required: [namespace, bytes, currentBytes, oldVersionBytes, deletedBytes, draftBytes, grayBytes, percentOfLimit]
                       properties:
                         namespace: {type: string}
                         bytes: {type: integer, format: int64, description: The sum of the following parts}
@@ -2438,6 +2439,7 @@ paths:
                     description: Top-level znodes with their descendants, excluding namespaces
                     items:
                       type: object
+                      required: [path, bytes]
                       properties:
                         path: {type: string}
                         bytes: {type: integer, format: int64}
@@ -2446,15 +2448,17 @@ paths:
                     description: The largest scopes of locks and elections
                     items:
                       type: object
+                      required: [path, bytes, minHoldBytes]
                       properties:
                         path: {type: string}
                         bytes: {type: integer, format: int64}
                         minHoldBytes: {type: integer, format: int64}
                   accounts:
                     type: array
-                    description: Memory that the clients of this server use in addition to the data
+                    description: Memory that the clients of this server use in addition to the data. Each account is followed by its parts.
                     items:
                       type: object
+                      required: [account, purpose, bytes, bytesMax, rejections]
                       properties:
                         account: {type: string}
                         purpose: {type: string}

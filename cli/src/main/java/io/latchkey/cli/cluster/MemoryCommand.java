@@ -7,8 +7,10 @@ import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.memory.FreeMemoryRequest;
+import io.latchkey.server.api.memory.FreedMemory;
+import io.latchkey.server.api.memory.MemoryUsage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,40 +36,36 @@ public final class MemoryCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        JsonNode memory = client().get("/memory");
+        MemoryUsage memory = client().get("/memory", MemoryUsage.class);
         List<String> lines = new ArrayList<>();
-        lines.add("Data: " + usage(memory) + ". Namespaces use " + size(memory.path("namespaceBytes"))
-                + "; sessions, locks and ephemeral znodes use " + size(memory.path("sessionScopedBytes")) + ".");
+        lines.add("Data: " + usage(memory.dataBytes(), memory.dataBytesMax()) + ". Namespaces use "
+                + size(memory.namespaceBytes()) + "; sessions, locks and ephemeral znodes use "
+                + size(memory.sessionScopedBytes()) + ".");
 
         Table namespaces =
                 new Table("NAMESPACE", "TOTAL", "CURRENT", "OLD VERSIONS", "DELETED", "DRAFTS", "GRAY", "OF LIMIT");
-        add(lines, namespaces, memory.path("namespaces"), each -> new String[] {
-            each.path("namespace").asText(),
-            size(each.path("bytes")),
-            size(each.path("currentBytes")),
-            size(each.path("oldVersionBytes")),
-            size(each.path("deletedBytes")),
-            size(each.path("draftBytes")),
-            size(each.path("grayBytes")),
-            each.path("percentOfLimit").asText() + "%"
+        add(lines, namespaces, memory.namespaces(), each -> new String[] {
+            each.namespace(),
+            size(each.bytes()),
+            size(each.currentBytes()),
+            size(each.oldVersionBytes()),
+            size(each.deletedBytes()),
+            size(each.draftBytes()),
+            size(each.grayBytes()),
+            each.percentOfLimit() + "%"
         });
-        add(lines, new Table("OTHER ZNODES", "TOTAL"), memory.path("znodes"), each ->
-                new String[] {each.path("path").asText(), size(each.path("bytes"))});
-        add(lines, new Table("SCOPE", "TOTAL", "MINIMUM HOLDS"), memory.path("scopes"), each ->
-                new String[] {each.path("path").asText(), size(each.path("bytes")), size(each.path("minHoldBytes"))});
-        Table accounts =
-                new Table("SERVER " + memory.path("serverId").asText(), "IN USE", "LIMIT", "REJECTED", "PURPOSE");
-        add(lines, accounts, memory.path("accounts"), each -> new String[] {
-            each.path("account").asText(),
-            size(each.path("bytes")),
-            size(each.path("bytesMax")),
-            each.path("rejections").asText(),
-            each.path("purpose").asText()
+        add(lines, new Table("OTHER ZNODES", "TOTAL"), memory.znodes(), each ->
+                new String[] {each.path(), size(each.bytes())});
+        add(lines, new Table("SCOPE", "TOTAL", "MINIMUM HOLDS"), memory.scopes(), each ->
+                new String[] {each.path(), size(each.bytes()), size(each.minHoldBytes())});
+        Table accounts = new Table("SERVER " + memory.serverId(), "IN USE", "LIMIT", "REJECTED", "PURPOSE");
+        add(lines, accounts, memory.accounts(), each -> new String[] {
+            each.account(), size(each.bytes()), size(each.bytesMax()), String.valueOf(each.rejections()), each.purpose()
         });
         return new CommandResult(memory, lines);
     }
 
-    private static void add(List<String> lines, Table table, JsonNode entries, Function<JsonNode, String[]> row) {
+    private static <T> void add(List<String> lines, Table table, List<T> entries, Function<T, String[]> row) {
         if (entries.isEmpty()) {
             return;
         }
@@ -81,14 +79,11 @@ public final class MemoryCommand extends ApiCommand {
         }
     }
 
-    private static String usage(JsonNode memory) {
-        JsonNode used = memory.path("dataBytes");
-        JsonNode max = memory.path("dataBytesMax");
-        return size(used) + " of " + size(max) + " (" + used.asLong() * 100 / Math.max(1, max.asLong()) + "%)";
+    private static String usage(long used, long max) {
+        return size(used) + " of " + size(max) + " (" + used * 100 / Math.max(1, max) + "%)";
     }
 
-    private static String size(JsonNode number) {
-        long bytes = number.asLong();
+    private static String size(long bytes) {
         if (bytes < 1_000) {
             return bytes + " B";
         }
@@ -174,33 +169,32 @@ public final class MemoryCommand extends ApiCommand {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode planned = free(true);
-            String what =
-                    size(planned.path("freedBytes")) + " of deleted keys" + (oldVersions ? " and old versions" : "")
-                            + " in " + (namespace == null ? "all namespaces" : "namespace " + namespace);
-            if (planned.path("freedBytes").asLong() == 0) {
+            FreedMemory planned = free(true);
+            String what = size(planned.freedBytes()) + " of deleted keys" + (oldVersions ? " and old versions" : "")
+                    + " in " + (namespace == null ? "all namespaces" : "namespace " + namespace);
+            if (planned.freedBytes() == 0) {
                 return report(planned, "Nothing to purge.");
             } else if (confirmation.dryRun()) {
                 return report(planned, "Would purge " + what + ". Purged data cannot be restored.");
             }
             confirmation.require(this, "permanently purge " + what + "? This cannot be undone.");
-            JsonNode done = free(false);
-            return report(done, "Freed " + size(done.path("freedBytes")) + ". Data: " + usage(done) + ".");
+            FreedMemory done = free(false);
+            return report(
+                    done,
+                    "Freed " + size(done.freedBytes()) + ". Data: " + usage(done.dataBytes(), done.dataBytesMax())
+                            + ".");
         }
 
-        private JsonNode free(boolean dryRun) throws InterruptedException {
-            Map<String, Object> body = new HashMap<>(Map.of("oldVersions", oldVersions, "dryRun", dryRun));
-            if (namespace != null) {
-                body.put("namespace", namespace);
-            }
-            return send("POST", "/memory/free", body);
+        private FreedMemory free(boolean dryRun) throws InterruptedException {
+            return send(
+                    "POST", "/memory/free", new FreeMemoryRequest(namespace, oldVersions, dryRun), FreedMemory.class);
         }
 
-        private CommandResult report(JsonNode result, String summary) {
-            JsonNode old = result.path("oldVersionBytes");
+        private CommandResult report(FreedMemory result, String summary) {
+            long old = result.oldVersionBytes();
             return new CommandResult(
                     result,
-                    oldVersions || old.asLong() == 0
+                    oldVersions || old == 0
                             ? summary
                             : summary + " Add --old-versions to free " + size(old) + " of old versions.");
         }

@@ -4,6 +4,9 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.memory.FreeMemoryRequest;
+import io.latchkey.server.api.memory.FreedMemory;
+import io.latchkey.server.api.memory.MemoryUsage;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.config.ConfigKey;
@@ -19,7 +22,6 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -32,7 +34,6 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,13 +45,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Shows what uses the memory of a server, and frees the memory of deleted keys and old versions. */
 public record MemoryRoutes(HttpLoopContext loop) {
     private static final String MEMORY = "/api/v1/memory";
-    private static final Set<String> FREE_FIELDS = Set.of("namespace", "oldVersions", "dryRun");
 
     /** The number of namespaces and of znode trees that are listed, largest first. */
     private static final int LISTED_MAX = 100;
@@ -73,43 +73,41 @@ public record MemoryRoutes(HttpLoopContext loop) {
             long inNamespaces = tree.namespaceUses().values().stream()
                     .mapToLong(NamespaceUse::memoryBytes)
                     .sum();
-            return ApiResponse.ok(new JsonObject()
-                    .put("serverId", loop.engine().status().state().serverId())
-                    .put(
-                            "heapBytes",
-                            loop.cluster().status().capacity().budget().heapBytes())
-                    .put("dataBytes", tree.memoryBytes())
-                    .put("dataBytesMax", limit)
-                    .put("namespaceBytes", inNamespaces)
-                    .put("sessionScopedBytes", tree.sessionScopedBytes())
-                    .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit)))
-                    .put("znodes", znodes(tree, caller))
-                    .put("scopes", scopes(tree, caller))
-                    .put("accounts", ApiJson.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
+            NamespaceQuota quota = NamespaceQuota.of(limit);
+            return ApiResponse.ok(new MemoryUsage(
+                    loop.engine().status().state().serverId(),
+                    loop.cluster().status().capacity().budget().heapBytes(),
+                    tree.memoryBytes(),
+                    limit,
+                    inNamespaces,
+                    tree.sessionScopedBytes(),
+                    ApiJson.list(largestNamespaces(tree, caller), name -> describe(tree, name, quota)),
+                    znodes(tree, caller, inNamespaces),
+                    scopes(tree, caller),
+                    ApiJson.list(loop.dependencies().ledger().accounts(), MemoryRoutes::describe)));
         });
     }
 
-    private JsonArray namespaces(DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
-        JsonArray listed = new JsonArray();
-        tree.namespaceUses().keySet().stream()
+    private static Stream<String> largestNamespaces(DataTree tree, AuthenticatedCaller caller) {
+        return tree.namespaceUses().keySet().stream()
                 .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
                 .sorted(Comparator.comparingLong(
                                 (String name) -> -tree.namespaceUse(name).memoryBytes())
                         .thenComparing(Comparator.naturalOrder()))
-                .limit(LISTED_MAX)
-                .forEach(name -> {
-                    NamespaceMemory memory = memory(tree, name);
-                    listed.add(new JsonObject()
-                            .put("namespace", name)
-                            .put("bytes", memory.total())
-                            .put("percentOfLimit", (long) (100 * quota.usedFraction(tree, name)))
-                            .put("currentBytes", memory.current())
-                            .put("oldVersionBytes", memory.oldVersions())
-                            .put("deletedBytes", memory.deleted())
-                            .put("draftBytes", memory.drafts())
-                            .put("grayBytes", memory.grayReleases()));
-                });
-        return listed;
+                .limit(LISTED_MAX);
+    }
+
+    private MemoryUsage.Namespace describe(DataTree tree, String namespace, NamespaceQuota quota) {
+        NamespaceMemory memory = memory(tree, namespace);
+        return new MemoryUsage.Namespace(
+                namespace,
+                memory.total(),
+                (int) (100 * quota.usedFraction(tree, namespace)),
+                memory.current(),
+                memory.oldVersions(),
+                memory.deleted(),
+                memory.drafts(),
+                memory.grayReleases());
     }
 
     /** Everything that a deleted namespace has left behind counts as deleted. */
@@ -121,7 +119,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
     }
 
     /** The large scopes of locks and elections that the caller may read, largest first. A root stands for the rest. */
-    private static JsonArray scopes(DataTree tree, AuthenticatedCaller caller) {
+    private static List<MemoryUsage.Scope> scopes(DataTree tree, AuthenticatedCaller caller) {
         Map<String, Long> bytes = new HashMap<>();
         for (String root : List.of("/locks", "/elections")) {
             ZNode node = tree.node(root);
@@ -139,62 +137,49 @@ public record MemoryRoutes(HttpLoopContext loop) {
             }
             minHoldBytes.merge(scope, NamespaceMemory.bytes(tree, path), Long::sum);
         }
-        return ApiJson.array(
+        return ApiJson.list(
                 bytes.entrySet().stream()
                         .filter(each -> each.getValue() >= SCOPE_BYTES_MIN && caller.canRead(each.getKey()))
                         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                         .limit(LISTED_MAX),
-                scope -> new JsonObject()
-                        .put("path", scope.getKey())
-                        .put("bytes", scope.getValue())
-                        .put("minHoldBytes", minHoldBytes.getOrDefault(scope.getKey(), 0L)));
+                scope -> new MemoryUsage.Scope(
+                        scope.getKey(), scope.getValue(), minHoldBytes.getOrDefault(scope.getKey(), 0L)));
     }
 
     /** The top-level znodes, without what is charged to namespaces. */
-    private static JsonArray znodes(DataTree tree, AuthenticatedCaller caller) {
-        record MemoryUsage(String path, long bytes) {}
-        long inNamespaces = tree.namespaceUses().values().stream()
-                .mapToLong(NamespaceUse::memoryBytes)
-                .sum();
+    private static List<MemoryUsage.Znode> znodes(DataTree tree, AuthenticatedCaller caller, long inNamespaces) {
         long system =
                 NamespaceMemory.bytes(tree, ConfigKey.ROOT) + NamespaceMemory.bytes(tree, "/latchkey") - inNamespaces;
-        Comparator<MemoryUsage> bySize =
-                Comparator.comparingLong(MemoryUsage::bytes).thenComparing(MemoryUsage::path);
-        PriorityQueue<MemoryUsage> largest = new PriorityQueue<>(bySize);
+        Comparator<MemoryUsage.Znode> bySize =
+                Comparator.comparingLong(MemoryUsage.Znode::bytes).thenComparing(MemoryUsage.Znode::path);
+        PriorityQueue<MemoryUsage.Znode> largest = new PriorityQueue<>(bySize);
         for (String name : Objects.requireNonNull(tree.node(ZPath.ROOT)).childNames()) {
             String path = ZPath.ROOT + name;
             if (!path.equals(ConfigKey.ROOT) && caller.canRead(path)) {
-                largest.add(
-                        new MemoryUsage(path, path.equals("/latchkey") ? system : NamespaceMemory.bytes(tree, path)));
+                largest.add(new MemoryUsage.Znode(
+                        path, path.equals("/latchkey") ? system : NamespaceMemory.bytes(tree, path)));
             }
             if (largest.size() > LISTED_MAX) {
                 largest.remove();
             }
         }
-        return ApiJson.array(
-                largest.stream().sorted(bySize.reversed()).toList(),
-                use -> new JsonObject().put("path", use.path()).put("bytes", use.bytes()));
+        return largest.stream().sorted(bySize.reversed()).toList();
     }
 
-    private static JsonObject json(MemoryAccount account) {
-        return new JsonObject()
-                .put("account", account.name())
-                .put("purpose", account.purpose())
-                .put("bytes", account.used())
-                .put("bytesMax", account.limit())
-                .put("rejections", account.rejections());
+    private static MemoryUsage.Account describe(MemoryAccount account) {
+        return new MemoryUsage.Account(
+                account.name(), account.purpose(), account.used(), account.limit(), account.rejections());
     }
 
     private void free(ApiRequest request) {
-        JsonObject body = BodyFields.of(request, FREE_FIELDS);
-        boolean all = !body.containsKey("namespace");
-        String namespace = all ? "" : BodyFields.text(body, "namespace");
+        FreeMemoryRequest body = request.smallBody(FreeMemoryRequest.class);
+        boolean all = body.namespace() == null;
+        String namespace = Objects.requireNonNullElse(body.namespace(), "");
         String problem = all ? null : ConfigKey.namespaceValidationError(namespace);
         if (problem != null) {
             throw ProblemException.badName("'" + namespace + "' is not a valid namespace name: " + problem);
         }
-        boolean oldVersions = BodyFields.isTrue(body, "oldVersions");
-        boolean dryRun = BodyFields.isTrue(body, "dryRun");
+        boolean oldVersions = body.oldVersions();
         request.require(Action.ADMINISTER, Resource.namespace(namespace));
         loop.requireServing();
         Vertx vertx = request.context().vertx();
@@ -212,19 +197,17 @@ public record MemoryRoutes(HttpLoopContext loop) {
                                     all ? 0 : new EmptyPrefixPurge(namespace).bytes(tree)),
                             false);
                 })
-                .compose(found -> dryRun || found.namespaces().isEmpty()
+                .compose(found -> body.dryRun() || found.namespaces().isEmpty()
                         ? Future.succeededFuture(found)
                         : purge(request, all ? "all namespaces" : "config:" + namespace, found, oldVersions)
                                 .map(found))
-                .map(found -> ApiResponse.ok(new JsonObject()
-                        .put("dryRun", dryRun)
-                        .put("freedBytes", found.deletedBytes() + (oldVersions ? found.oldVersionBytes() : 0))
-                        .put("deletedBytes", found.deletedBytes())
-                        .put("oldVersionBytes", found.oldVersionBytes())
-                        .put("dataBytes", loop.view().tree().memoryBytes())
-                        .put(
-                                "dataBytesMax",
-                                loop.cluster().dataBytesMax(loop.view().tree())))));
+                .map(found -> ApiResponse.ok(new FreedMemory(
+                        body.dryRun(),
+                        found.deletedBytes() + (oldVersions ? found.oldVersionBytes() : 0),
+                        found.deletedBytes(),
+                        found.oldVersionBytes(),
+                        loop.view().tree().memoryBytes(),
+                        loop.cluster().dataBytesMax(loop.view().tree())))));
     }
 
     /**
