@@ -291,6 +291,14 @@ class LatchkeyCommandTest {
     }
 
     @Test
+    void help_recommends_the_narrow_roles_for_applications() {
+        assertThat(run("users", "add", "--help").out()).contains("reader:orders", "scope:prod");
+        assertThat(run("users", "add", "--help").out()
+                        + run("tokens", "create", "--help").out())
+                .doesNotContain("--role service");
+    }
+
+    @Test
     void a_short_lock_timeout_also_limits_connecting() throws Exception {
         CliRun run = run("lock", "a", "--server", "127.0.0.1:" + Ports.free(), "--timeout", "1500ms", "--", "true");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);

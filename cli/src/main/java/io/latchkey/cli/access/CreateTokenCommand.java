@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
         description = "Create an access token and print it to standard output.%nThe token is shown only once; servers"
                 + " store only its hash.",
         footer = {
-            "  (umask 077; latchkey tokens create billing --role service:billing --expires 90d > billing.token)",
+            "  (umask 077; latchkey tokens create billing --role reader:billing --expires 90d > billing.token)",
             "  latchkey tokens create orders --role reader:orders,scope:prod",
             "  latchkey tokens create ci --role editor:billing --expires 12h",
             "  latchkey tokens create old-device --role viewer:devices --expires never",
-            "  latchkey tokens create shop --role service:shop --apollo"
+            "  latchkey tokens create shop --role reader:shop --apollo"
         })
 final class CreateTokenCommand extends AdminCommand {
     @Parameters(paramLabel = "NAME", description = "Name that identifies the token in listings.")

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             TokensCommand.RevokeToken.class
         },
         footer = {
-            "  latchkey tokens create billing --role service:billing --expires 90d > billing.token",
+            "  latchkey tokens create billing --role reader:billing --expires 90d > billing.token",
             "  latchkey get billing/rate --token-file billing.token",
             "  latchkey tokens list",
             "  latchkey tokens list --non-expiring --unused 90d --orphaned     candidates for revocation",

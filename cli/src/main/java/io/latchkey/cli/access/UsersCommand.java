@@ -91,9 +91,9 @@ public final class UsersCommand extends CommandGroup {
             description = "Create a user.%nPrompts for the password twice.",
             footer = {
                 "  latchkey users add ann --role admin                 the first user; run on a server's machine",
-                "  latchkey users add ben --role editor:orders --role service",
+                "  latchkey users add ben --role editor:orders --role scope:prod",
                 "  latchkey users add ci --role viewer --password-file secret",
-                "  latchkey users add billing --role service:billing --no-password    uses a certificate"
+                "  latchkey users add billing --role reader:billing,scope:prod --no-password    uses a certificate"
             })
     static final class AddUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")
@@ -106,8 +106,10 @@ public final class UsersCommand extends CommandGroup {
                 hideParamSyntax = true,
                 paramLabel = "ROLE[,ROLE...]",
                 description =
-                        "Role to assign: viewer, editor, publisher, service, backup, monitoring, admin, a namespace role"
-                                + " such as editor:orders, or a custom role ('latchkey roles list'). Repeatable.")
+                        "Role to assign. For a person: viewer, editor, publisher, admin, or a namespace role such as"
+                                + " editor:orders. For an application: reader:orders (read that namespace) and"
+                                + " scope:prod (locks and elections of that scope). 'latchkey roles list' shows all"
+                                + " roles. Repeatable.")
         private List<String> roles = List.of();
 
         @Option(

@@ -197,7 +197,7 @@ public final class QuorumConfig {
             text.add(m.id()
                     + (m.isVoter() ? "" : " (observer)")
                     + weight
-                    + (m.disk() == 0 ? "" : " on a replaced disk"));
+                    + (m.disk() == 0 ? "" : " with disk label " + m.disk()));
         }
         return "[" + text + "]";
     }

@@ -38,6 +38,13 @@ class QuorumTest {
     }
 
     @Test
+    void a_server_that_joined_later_is_not_described_as_having_lost_a_disk() {
+        assertThat(QuorumConfig.of(
+                        List.of(Member.voter(1, ""), Member.voter(4, "").withDisk(77))))
+                .hasToString("[1, 4 with disk label 77]");
+    }
+
+    @Test
     void quorum_uses_weights_and_ignores_observers() {
         QuorumConfig weighted = QuorumConfig.of(List.of(
                 Member.voter(1, ""),
