@@ -4100,7 +4100,7 @@ components:
         roles: {type: array, items: {type: string}}
     User:
       type: object
-      required: [name, roles, disabled, hasPassword, sasl]
+      required: [name, roles, disabled, hasPassword, sasl, version, tokens, samePerson, rollouts]
       properties:
         name: {type: string}
         roles: {type: array, items: {type: string}}
@@ -4129,7 +4129,7 @@ components:
               requestedBy: {type: string}
     AccessRole:
       type: object
-      required: [name, builtIn, rules]
+      required: [name, builtIn, rules, version]
       properties:
         name: {type: string}
         builtIn: {type: boolean}
@@ -4154,7 +4154,7 @@ components:
         secret: {type: string, description: "The Standard Webhooks signing secret, only when the webhook is added"}
     Token:
       type: object
-      required: [id, name, user, roles, madeBy, madeMs, expiresMs]
+      required: [id, name, user, roles, madeBy, madeMs, expiresMs, expired]
       properties:
         id: {type: string}
         name: {type: string}
@@ -4176,7 +4176,7 @@ components:
         overlap:
           type: [object, "null"]
           description: Null unless a previous secret is still valid
-          required: [untilMs]
+          required: [untilMs, lastUntilMs]
           properties:
             untilMs: {type: integer, format: int64, description: "Expiry time of the oldest previous secret, by which all clients must have switched"}
             lastUntilMs: {type: integer, format: int64, description: Expiry time of the newest previous secret}
@@ -4201,7 +4201,7 @@ components:
         because: {type: string}
     AuditRecord:
       type: object
-      required: [timeMs, who, from, door, action, target, result, detail, zxid]
+      required: [timeMs, who, from, door, action, target, result, detail, zxid, number]
       properties:
         timeMs: {type: integer, format: int64}
         who: {type: string}
@@ -5166,7 +5166,7 @@ components:
           items: {$ref: "#/components/schemas/Revision"}
     Cluster:
       type: object
-      required: [serving, serverId, role, leader, epoch, lastZxid, committedZxid, lastSnapshotZxid, journalBytes, diskFreeBytes, readOnly, pending, divergences, lastDivergence, attention, sessions, nodes, dataBytes, servers]
+      required: [serving, serverId, role, leader, epoch, lastZxid, committedZxid, lastSnapshotZxid, journalBytes, diskFreeBytes, readOnly, diskHangs, pending, divergences, lastDivergence, attention, warnings, sessions, nodes, dataBytes, room, featureLevel, supportedFeatureLevel, membersVersion, servers]
       properties:
         serving: {type: boolean}
         serverId: {type: integer}
@@ -5187,6 +5187,7 @@ components:
         room:
           type: object
           description: Memory usage and limits of this server
+          required: [heapBytes, dataBytes, dataBytesMax, clients, clientsMax, httpConnections, httpConnectionsMax, httpWaiting, httpWaitingMax, watchBytes, watchBytesMax, shares]
           properties:
             heapBytes: {type: integer, format: int64}
             dataBytes: {type: integer, format: int64, description: Estimated memory used by znodes}
@@ -5271,7 +5272,7 @@ components:
         waiting: {type: array, items: {type: integer}, description: Number of lock waiters}
     Server:
       type: object
-      required: [serverId, kind, role, state, ackedZxid]
+      required: [serverId, kind, role, state, ackedZxid, signInRequired]
       properties:
         serverId: {type: integer}
         kind: {type: string, enum: [VOTER, OBSERVER, NONE], description: "NONE is a server that replicates from the leader without being a member, for example before it joins"}

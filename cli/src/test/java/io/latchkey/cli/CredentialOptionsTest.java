@@ -135,7 +135,7 @@ class CredentialOptionsTest {
     void users_add_does_not_use_the_password_file_variable_for_the_new_user() throws IOException {
         environment.put("LATCHKEY_PASSWORD_FILE", file("own", "my own password"));
         environment.put("LATCHKEY_USER", "ann");
-        responseBody = "{\"users\": []}";
+        responseBody = "{\"users\": [], \"roles\": [], \"sessions\": [], \"total\": 0}";
         CliRun run = run("users", "add", "ben", "--role", "viewer");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(run.err()).contains("--password-file FILE");
@@ -178,7 +178,10 @@ class CredentialOptionsTest {
 
     @Test
     void tokens_create_prints_only_the_token_on_standard_output() {
-        responseBody = "{\"id\": \"abc\", \"token\": \"lk_abc_secret\", \"expiresMs\": null}";
+        responseBody = """
+                {"id": "abc", "name": "app", "roles": [], "madeBy": "ann", "madeMs": 1, "expiresMs": null, "expired": false,
+                 "limited": false, "token": "lk_abc_secret"}
+                """;
         CliRun run = run("tokens", "create", "app", "--role", "service");
         assertThat(run.out()).isEqualTo("lk_abc_secret\n");
         assertThat(run.err()).contains("abc for app", "never").doesNotContain("secret");

@@ -1,16 +1,17 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.access.AccessExplanation;
+import io.latchkey.server.api.access.CallerIdentity;
+import io.latchkey.server.api.access.RoleList;
+import io.latchkey.server.api.cluster.ClusterInfo;
+import io.latchkey.server.api.cluster.SessionList;
 import io.latchkey.server.security.authz.Role;
 import java.net.URI;
 import java.util.ArrayList;
@@ -62,14 +63,12 @@ public final class AccessCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode decision = queryNode("/access/explain?who=" + KeyName.encode(principal) + "&verb="
-                    + KeyName.encode(verb) + "&target=" + KeyName.encode(target));
-            boolean allowed = decision.path("allowed").asBoolean();
-            return new CommandResult(
-                            decision,
-                            (allowed ? "yes: " : "no: ")
-                                    + decision.path("because").asText())
-                    .with(allowed ? ExitCode.OK : ExitCode.NOT_ALLOWED);
+            AccessExplanation decision = get(
+                    "/access/explain?who=" + KeyName.encode(principal) + "&verb=" + KeyName.encode(verb) + "&target="
+                            + KeyName.encode(target),
+                    AccessExplanation.class);
+            return new CommandResult(decision, (decision.allowed() ? "yes: " : "no: ") + decision.because())
+                    .with(decision.allowed() ? ExitCode.OK : ExitCode.NOT_ALLOWED);
         }
     }
 
@@ -88,11 +87,10 @@ public final class AccessCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             boolean users = hasUsers();
-            List<String> rules = AnonymousClients.rules(queryNode(ROLES));
+            List<String> rules = AnonymousClients.rules(get(ROLES, RoleList.class));
             AnonymousClients clients = clients();
             boolean open = !clients.areRejectedByAllServers() && (!users || !rules.isEmpty());
-            ObjectNode json = ApiClient.object().put("open", open).put("users", users);
-            json.set("rules", Json.tree(rules));
+
             List<String> lines = new ArrayList<>(clients.lines());
             if (!users) {
                 lines.addFirst(NO_USERS);
@@ -105,8 +103,8 @@ public final class AccessCommand extends CommandGroup {
                                     + (clients.areRejectedByAllServers()
                                             ? ", because all servers set client.signInRequired"
                                             : ""));
-            CommandResult result =
-                    new CommandResult(clients.addTo(json), lines).with(open ? ExitCode.NOT_ALLOWED : ExitCode.OK);
+            CommandResult result = new CommandResult(clients.report(open, users, rules, null), lines)
+                    .with(open ? ExitCode.NOT_ALLOWED : ExitCode.OK);
             if (asJson()) {
                 return result;
             }
@@ -135,7 +133,7 @@ public final class AccessCommand extends CommandGroup {
             if (!hasUsers()) {
                 throw new CliException(NO_USERS);
             }
-            List<String> rules = AnonymousClients.rules(queryNode(ROLES));
+            List<String> rules = AnonymousClients.rules(get(ROLES, RoleList.class));
             AnonymousClients clients = clients();
             boolean open = !rules.isEmpty();
             if (open && !asJson()) { // Before the prompt.
@@ -143,18 +141,16 @@ public final class AccessCommand extends CommandGroup {
                 out().flush();
                 clients.missing().ifPresent(this::printNote);
             }
-            ObjectNode json = clients.addTo(ApiClient.object().put("users", true));
+
             if (confirmation.dryRun()) {
-                json.put("open", open).put("changed", false).set("rules", Json.tree(rules));
-                return new CommandResult(json, "dry run; nothing was changed");
+                return new CommandResult(clients.report(open, true, rules, false), "dry run; nothing was changed");
             } else if (open) {
                 confirmation.require(
                         this, "deny all unauthenticated clients? They keep their locks until their sessions end.");
             }
-            send("DELETE", ROLES + "/" + Role.ANONYMOUS, null);
-            json.put("open", false).put("changed", open).putArray("rules");
+            delete(ROLES + "/" + Role.ANONYMOUS);
             return new CommandResult(
-                    json,
+                    clients.report(false, true, List.of(), open),
                     "the client port requires authentication"
                             + (open ? "; the role anonymous had the rules: " + String.join(", ", rules) : ""));
         }
@@ -164,7 +160,7 @@ public final class AccessCommand extends CommandGroup {
         static final String NO_USERS = "no users exist; create the first with: latchkey users add NAME --role admin";
 
         final boolean hasUsers() throws InterruptedException {
-            return queryNode("/access/me").path("signInRequired").asBoolean();
+            return get("/access/me", CallerIdentity.class).signInRequired();
         }
 
         /** Queries each listed server. One that does not respond is reported and counted as not queried. */
@@ -174,8 +170,7 @@ public final class AccessCommand extends CommandGroup {
             boolean any = false;
             for (URI node : api().nodes()) {
                 try {
-                    JsonNode cluster = queryNode(node, "/cluster");
-                    clients.add(cluster, queryNode(node, "/sessions"));
+                    clients.add(get(node, "/cluster", ClusterInfo.class), get(node, "/sessions", SessionList.class));
                     any = true;
                 } catch (CliException e) {
                     error = e;

@@ -1,10 +1,11 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.access.RoleList;
+import io.latchkey.server.api.cluster.ClusterInfo;
+import io.latchkey.server.api.cluster.ServerInfo;
+import io.latchkey.server.api.cluster.SessionInfo;
+import io.latchkey.server.api.cluster.SessionList;
 import io.latchkey.server.security.authz.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unauthenticated clients of the client port. Each server knows only its own connections, so all must be
@@ -21,8 +24,18 @@ import java.util.TreeSet;
 final class AnonymousClients {
     private static final int HOLDS_SHOWN = 3;
 
-    /** The clients in the command's output format. */
-    private final ArrayNode clients = Json.array();
+    /** The JSON output of the commands. */
+    record Report(
+            boolean open,
+            boolean users,
+            List<String> rules,
+            @Nullable Boolean changed,
+            List<Client> clients,
+            List<Integer> serversNotAsked) {}
+
+    record Client(int serverId, String session, String address, int ephemeralCount, List<String> ephemerals) {}
+
+    private final List<Client> clients = new ArrayList<>();
 
     private final SortedSet<Integer> members = new TreeSet<>();
     private final SortedSet<Integer> queried = new TreeSet<>();
@@ -34,47 +47,40 @@ final class AnonymousClients {
     private long unreported;
 
     /** Returns the rules of these clients, given the API's list of roles. */
-    static List<String> rules(JsonNode roles) {
-        return roles.path("roles")
-                .valueStream()
-                .filter(role -> role.path("name").asText().equals(Role.ANONYMOUS))
-                .flatMap(role -> role.path("rules").valueStream())
-                .map(JsonNode::asText)
+    static List<String> rules(RoleList roles) {
+        return roles.roles().stream()
+                .filter(role -> role.name().equals(Role.ANONYMOUS))
+                .flatMap(role -> role.rules().stream())
                 .toList();
     }
 
     /** Adds one server's response. A server with two addresses is counted once. */
-    void add(JsonNode cluster, JsonNode answer) {
-        for (JsonNode server : cluster.path("servers")) {
-            if (!server.path("kind").asText().equals("NONE")) {
-                members.add(server.path("serverId").asInt());
+    void add(ClusterInfo cluster, SessionList answer) {
+        for (ServerInfo server : cluster.servers()) {
+            if (server.isMember()) {
+                members.add(server.serverId());
             }
-            if (server.path("signInRequired").asBoolean()) {
-                rejecting.add(server.path("serverId").asInt());
+            if (server.signInRequired()) {
+                rejecting.add(server.serverId());
             }
         }
-        if (!queried.add(cluster.path("serverId").asInt())) {
+        if (!queried.add(cluster.serverId())) {
             return;
         }
-        unreported = Math.max(
-                unreported,
-                answer.path("total").asLong() - answer.path("sessions").size());
-        for (JsonNode session : answer.path("sessions")) {
-            sessions.add(session.path("id").asText());
-            if (!session.path("address").asText("").isEmpty()) {
-                connected.add(session.path("id").asText());
-                if (session.path("user").asText("").isEmpty()) {
-                    add(cluster.path("serverId").asInt(), session);
+        unreported = Math.max(unreported, answer.total() - answer.sessions().size());
+        for (SessionInfo session : answer.sessions()) {
+            sessions.add(session.id());
+            if (session.address() != null) {
+                connected.add(session.id());
+                if (session.user() == null) {
+                    clients.add(new Client(
+                            cluster.serverId(),
+                            session.id(),
+                            session.address(),
+                            session.ephemeralCount(),
+                            session.ephemerals()));
                 }
             }
-        }
-    }
-
-    private void add(int server, JsonNode session) {
-        ObjectNode client = clients.addObject().put("serverId", server);
-        client.set("session", session.path("id"));
-        for (String field : List.of("address", "ephemeralCount", "ephemerals")) {
-            client.set(field, session.path(field));
         }
     }
 
@@ -86,7 +92,7 @@ final class AnonymousClients {
     String acceptingServers() {
         SortedSet<Integer> others = new TreeSet<>(members);
         return others.removeAll(rejecting)
-                ? " on server " + Table.joined(ids(others)) + " (client.signInRequired is not set, or not reported)"
+                ? " on server " + joined(others) + " (client.signInRequired is not set, or not reported)"
                 : "";
     }
 
@@ -100,15 +106,12 @@ final class AnonymousClients {
         if (clients.isEmpty()) {
             return List.of("no unauthenticated clients are connected");
         }
-        List<String> lines = new ArrayList<>(Table.of("SERVER=serverId, ADDRESS, SESSION, HOLDS")
-                .with(
-                        "ADDRESS",
-                        client -> client.path("address")
-                                .asText()
-                                .replaceFirst("^/", "")) // Strip ZooKeeper's leading slash.
-                .with("HOLDS", AnonymousClients::holds)
-                .rows(clients)
-                .lines());
+        Table table = new Table("SERVER", "ADDRESS", "SESSION", "HOLDS");
+        for (Client client : clients) {
+            String address = client.address().replaceFirst("^/", ""); // Strip ZooKeeper's leading slash.
+            table.row(String.valueOf(client.serverId()), address, client.session(), holds(client));
+        }
+        List<String> lines = new ArrayList<>(table.lines());
         lines.add(0, "unauthenticated clients:");
         return lines;
     }
@@ -117,7 +120,7 @@ final class AnonymousClients {
     Optional<String> missing() {
         List<String> missing = new ArrayList<>();
         if (!notQueried().isEmpty()) {
-            missing.add("server " + Table.joined(ids(notQueried())) + " was not queried and may hold some of the "
+            missing.add("server " + joined(notQueried()) + " was not queried and may hold some of the "
                     + (sessions.size() - connected.size())
                     + " remaining sessions; list all servers with --api URL,URL,URL");
         }
@@ -127,22 +130,17 @@ final class AnonymousClients {
         return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
     }
 
-    private static String holds(JsonNode client) {
-        List<String> paths = client.path("ephemerals")
-                .valueStream()
-                .limit(HOLDS_SHOWN)
-                .map(JsonNode::asText)
-                .toList();
-        int more = client.path("ephemeralCount").asInt() - paths.size();
+    private static String holds(Client client) {
+        List<String> paths = client.ephemerals().stream().limit(HOLDS_SHOWN).toList();
+        int more = client.ephemeralCount() - paths.size();
         return String.join(", ", paths) + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private static JsonNode ids(SortedSet<Integer> servers) {
-        return Json.tree(servers);
+    private static String joined(SortedSet<Integer> servers) {
+        return servers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    ObjectNode addTo(ObjectNode json) {
-        json.set("clients", clients);
-        return json.set("serversNotAsked", ids(notQueried()));
+    Report report(boolean open, boolean users, List<String> rules, @Nullable Boolean changed) {
+        return new Report(open, users, rules, changed, clients, List.copyOf(notQueried()));
     }
 }

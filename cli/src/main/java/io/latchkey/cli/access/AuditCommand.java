@@ -1,12 +1,14 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.PastTime;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.access.AuditEntry;
+import io.latchkey.server.api.access.AuditList;
 import io.latchkey.server.audit.AuditRecord;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -83,20 +85,23 @@ public final class AuditCommand extends AdminCommand {
                 + (before == null ? "" : "&before=" + before)
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
-        JsonNode answer = queryNode("/access/audit" + query);
-        Table table = Table.of("TIME=timeMs, USER=who, ADDRESS=from, SOURCE=door, ACTION, TARGET, RESULT, CLIENT=way")
-                .with(
-                        "USER",
-                        record -> record.path("who").asText()
-                                + inParentheses(record.path("whoName").asText()))
-                .with("TARGET", AuditCommand::target)
-                .with("RESULT", AuditCommand::result)
-                .with("CLIENT", AuditCommand::channel);
-        CommandResult records = new CommandResult(answer, table.rows(answer.path("records")));
-        if (answer.has("next")) {
-            return records.withNote("older records exist; raise --limit, or list them with --before "
-                    + answer.path("next").asText());
-        } else if (asJson() || !answer.path("records").isEmpty()) {
+        AuditList answer = get("/access/audit" + query, AuditList.class);
+        Table table = new Table("TIME", "USER", "ADDRESS", "SOURCE", "ACTION", "TARGET", "RESULT", "CLIENT");
+        for (AuditEntry record : answer.records()) {
+            table.row(
+                    Table.time(record.timeMs()),
+                    record.who() + inParentheses(record.whoName()),
+                    record.from(),
+                    record.door(),
+                    record.action(),
+                    target(record),
+                    record.result() + (record.detail().isEmpty() ? "" : ": " + record.detail()),
+                    record.way() + inParentheses(record.says()));
+        }
+        CommandResult records = new CommandResult(answer, table);
+        if (answer.next() != null) {
+            return records.withNote("older records exist; raise --limit, or list them with --before " + answer.next());
+        } else if (asJson() || !answer.records().isEmpty()) {
             return records;
         }
         return records.withNote(
@@ -107,27 +112,17 @@ public final class AuditCommand extends AdminCommand {
     }
 
     /** Adds the name of a token, or the keys that neither the target nor the detail names. */
-    private static String target(JsonNode record) {
-        String target = record.path("target").asText();
-        JsonNode keys = record.path("keys");
+    private static String target(AuditEntry record) {
+        String target = record.target();
+        List<String> keys = record.keys();
         if (keys.isEmpty() || target.contains("/")) {
-            return target + inParentheses(record.path("targetName").asText());
+            return target + inParentheses(record.targetName());
         }
-        return target
-                + inParentheses(keys.get(0).asText() + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : ""));
+        return target + inParentheses(keys.getFirst() + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : ""));
     }
 
     private static String inParentheses(String text) {
         return text.isEmpty() ? "" : " (" + text + ")";
-    }
-
-    private static String result(JsonNode record) {
-        String detail = record.path("detail").asText();
-        return record.path("result").asText() + (detail.isEmpty() ? "" : ": " + detail);
-    }
-
-    private static String channel(JsonNode record) {
-        return record.path("way").asText() + inParentheses(record.path("says").asText());
     }
 
     private static String with(String name, @Nullable String value) {

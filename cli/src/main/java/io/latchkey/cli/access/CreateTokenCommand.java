@@ -1,21 +1,18 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
-import io.latchkey.cli.support.ExitCode;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenLifetime;
+import io.latchkey.server.api.access.TokenRequest;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "create",
@@ -51,7 +48,7 @@ final class CreateTokenCommand extends AdminCommand {
             description =
                     "Lifetime, such as 90d, or 'never'. A token created with --token-file expires no later than that"
                             + " token. Default: the server's http.tokenDays, normally one year.")
-    private @Nullable Duration expires;
+    private TokenLifetime expires = TokenLifetime.DEFAULT;
 
     @Option(
             names = "--apollo",
@@ -61,46 +58,32 @@ final class CreateTokenCommand extends AdminCommand {
     private boolean apollo;
 
     /** Parses a duration, or the word for no expiry. */
-    static final class LifetimeConverter implements ITypeConverter<Duration> {
-        static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
-
+    static final class LifetimeConverter implements ITypeConverter<TokenLifetime> {
         @Override
-        public Duration convert(String text) {
-            return text.strip().equals("never") ? NEVER : new DurationConverter().convert(text);
+        public TokenLifetime convert(String text) {
+            if (text.strip().equals("never")) {
+                return new TokenLifetime(0, true);
+            }
+            long ms = new DurationConverter().convert(text).toMillis();
+            if (ms == 0) { // The server would apply its default.
+                throw new TypeConversionException("must be greater than zero");
+            }
+            return new TokenLifetime(ms, false);
         }
     }
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        boolean never = LifetimeConverter.NEVER.equals(expires);
-        Map<String, Object> body = body(name, roles, never ? null : expires);
-        if (never) {
-            body.put("neverExpires", true);
-        }
-        if (apollo) {
-            body.put("apollo", true);
-        }
-        JsonNode token = send("POST", TOKENS, body);
+        TokenInfo token = send("POST", TOKENS, new TokenRequest(name, roles, false, apollo, expires), TokenInfo.class);
+        TokenInfo.Secret secret = Objects.requireNonNull(token.secret());
         ScopeRoleWarning.of(roles).ifPresent(this::printNote);
         if (!asJson()) {
-            printNote("created token " + token.path("id").asText() + " for " + name + ", expires: "
-                    + ListTokensCommand.expiry(token) + "; it will not be shown again");
-            if (token.path("limited").asBoolean() && (expires == null || never)) {
+            printNote("created token " + token.id() + " for " + name + ", expires: " + ListTokensCommand.expiry(token)
+                    + "; it will not be shown again");
+            if (secret.limited() && expires.expiresInMs() == 0) {
                 printNote("the lifetime is limited by the token that you authenticated with");
             }
         }
-        return new CommandResult(token, token.path("token").asText());
-    }
-
-    /** Builds the request body. */
-    static Map<String, Object> body(String name, Object roles, @Nullable Duration expires) {
-        Map<String, Object> body = new TreeMap<>(Map.of("name", name, "roles", roles));
-        if (expires != null) {
-            if (expires.isZero()) {
-                throw new CliException(ExitCode.USAGE, "--expires must be greater than zero");
-            }
-            body.put("expiresInMs", expires.toMillis());
-        }
-        return body;
+        return new CommandResult(token, secret.token());
     }
 }

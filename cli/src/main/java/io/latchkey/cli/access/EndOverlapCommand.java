@@ -1,8 +1,10 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenList;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,13 +25,16 @@ final class EndOverlapCommand extends AdminCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        JsonNode token = argument.findIn(queryNode(TOKENS));
-        String id = token.path("id").asText();
-        long sessions = token.at("/overlap/sessions").asLong();
+        TokenInfo token = argument.findIn(get(TOKENS, TokenList.class));
+        String id = token.id();
+        long sessions = Optional.ofNullable(token.overlap())
+                .map(TokenInfo.Overlap::usage)
+                .map(TokenInfo.OverlapUsage::sessions)
+                .orElse(0L);
         if (sessions > 0 && !confirmed) {
             confirm("Revoke the sessions and leases (" + sessions + ") that still use the previous secret?");
         }
-        send("DELETE", TOKENS + "/" + id + "/overlap", null);
+        delete(TOKENS + "/" + id + "/overlap");
         if (!asJson()) {
             out().println("token " + id + " accepts only its current secret");
             if (sessions > 0) {

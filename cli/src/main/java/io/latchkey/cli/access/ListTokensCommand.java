@@ -1,12 +1,15 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenList;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +27,11 @@ import picocli.CommandLine.Option;
             "  latchkey tokens list -o json"
         })
 final class ListTokensCommand extends AdminCommand {
+    /** The last column appears only during an overlap. */
+    private static final String[] TITLES = {
+        "ID", "NAME", "ROLES", "CREATED BY", "CREATED", "EXPIRES", "LAST USED", "PREVIOUS SECRET"
+    };
+
     @Option(names = "--non-expiring", description = "Show tokens that never expire.")
     private boolean nonExpiring;
 
@@ -43,44 +51,41 @@ final class ListTokensCommand extends AdminCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        JsonNode answer = queryNode(TOKENS + query());
-        boolean overlaps = answer.findValues("overlap").stream().anyMatch(JsonNode::isObject);
-        Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED"
-                        + (overlaps ? ", PREVIOUS SECRET" : ""))
-                .with("CREATED BY", ListTokensCommand::creator)
-                .with("EXPIRES", ListTokensCommand::expiry)
-                .with("LAST USED", ListTokensCommand::day);
-        if (overlaps) {
-            table = table.with("PREVIOUS SECRET", token -> previousSecret(token.path("overlap")));
+        TokenList answer = get(TOKENS + query(), TokenList.class);
+        boolean overlaps = answer.tokens().stream().anyMatch(token -> token.overlap() != null);
+        Table table = new Table(Arrays.copyOf(TITLES, overlaps ? TITLES.length : TITLES.length - 1));
+        for (TokenInfo token : answer.tokens()) {
+            TokenInfo.Usage usage = Objects.requireNonNull(token.usage());
+            table.row(
+                    token.id(),
+                    token.name(),
+                    String.join(", ", token.roles()),
+                    token.madeBy() + (usage.makerGone() ? " (gone)" : ""),
+                    Table.optionalTime(token.madeMs()),
+                    expiry(token),
+                    day(usage.lastUsedMs()),
+                    token.overlap() == null ? "" : previousSecret(token.overlap()));
         }
-        return new CommandResult(answer, table.rows(answer.path("tokens")));
+        return new CommandResult(answer, table);
     }
 
-    private static String previousSecret(JsonNode overlap) {
-        if (!overlap.isObject()) {
-            return "";
-        }
+    private static String previousSecret(TokenInfo.Overlap overlap) {
+        TokenInfo.OverlapUsage usage = Objects.requireNonNull(overlap.usage());
         String until = ", " + validity(overlap);
-        long sessions = overlap.path("sessions").asLong();
-        if (sessions > 0) {
-            return "in use by " + sessions + (sessions == 1 ? " session" : " sessions") + until;
-        } else if (overlap.path("inUse").asBoolean()) {
+        if (usage.sessions() > 0) {
+            return "in use by " + usage.sessions() + (usage.sessions() == 1 ? " session" : " sessions") + until;
+        } else if (usage.inUse()) {
             return "in use" + until;
         }
-        return (overlap.hasNonNull("lastUsedMs") ? "unused since " + Table.time(overlap.path("lastUsedMs")) : "unused")
-                + until;
+        return (usage.lastUsedMs() == null ? "unused" : "unused since " + Table.time(usage.lastUsedMs())) + until;
     }
 
     /** Repeated rotations leave several previous secrets, and clients may still use the oldest. */
-    static String validity(JsonNode overlap) {
-        String first = Table.time(overlap.path("untilMs"));
-        String last = Table.time(overlap.path("lastUntilMs"));
+    static String validity(TokenInfo.Overlap overlap) {
+        String first = Table.time(overlap.untilMs());
+        String last = Table.time(overlap.lastUntilMs());
         return "valid until " + first
                 + (first.equals(last) ? "" : " (secrets from later rotations until " + last + ")");
-    }
-
-    private static String creator(JsonNode token) {
-        return token.path("madeBy").asText() + (token.path("makerGone").asBoolean() ? " (gone)" : "");
     }
 
     private String query() {
@@ -94,15 +99,14 @@ final class ListTokensCommand extends AdminCommand {
     }
 
     /** Servers track days in UTC. */
-    private static String day(JsonNode token) {
-        long lastUsedMs = token.path("lastUsedMs").asLong();
-        return lastUsedMs == 0
+    private static String day(@Nullable Long lastUsedMs) {
+        return lastUsedMs == null
                 ? ""
                 : LocalDate.ofEpochDay(TimeUnit.MILLISECONDS.toDays(lastUsedMs)).toString();
     }
 
-    static String expiry(JsonNode token) {
-        String time = Table.time(token.path("expiresMs"));
-        return time.isEmpty() ? "never" : time + (token.path("expired").asBoolean() ? " (expired)" : "");
+    static String expiry(TokenInfo token) {
+        String time = Table.optionalTime(token.expiresMs());
+        return time.isEmpty() ? "never" : time + (token.expired() ? " (expired)" : "");
     }
 }

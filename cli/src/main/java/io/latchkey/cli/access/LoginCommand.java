@@ -1,6 +1,5 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -8,14 +7,16 @@ import io.latchkey.cli.support.AuthenticationRequiredException;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ClientCredentials;
-import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.TokenStore;
+import io.latchkey.server.api.access.CallerIdentity;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenLifetime;
+import io.latchkey.server.api.access.TokenRequest;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,26 +40,28 @@ public final class LoginCommand extends ClientCommand {
     @Option(
             names = "--expires",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
+            converter = CreateTokenCommand.LifetimeConverter.class,
             defaultValue = "7d",
             description = "Lifetime of the login. Default: ${DEFAULT-VALUE}.")
-    private Duration expires = Duration.ofDays(7);
+    private TokenLifetime expires = TokenLifetime.DEFAULT;
 
     @Override
     protected int run() throws InterruptedException {
+        if (expires.neverExpires()) {
+            throw usageError("--expires must be a duration, such as 30d; for automation, use 'latchkey tokens create'");
+        }
         List<URI> nodes = api.nodes();
         TokenStore logins = api.signIn().logins();
         Path place = logins.requireFile();
         ClientCredentials proof = api.signIn().passwordCredentials("User name for " + nodes.get(0));
         ApiClient client = api.client(proof);
-        JsonNode me = client.get("/access/me");
-        if (!me.path("signInRequired").asBoolean()) {
+        if (!client.get("/access/me", CallerIdentity.class).signInRequired()) {
             throw new CliException(
                     ExitCode.CONFLICT,
                     "authentication is disabled on " + nodes.get(0)
                             + " because no users exist; create the first with: latchkey users add NAME --role admin");
         }
-        JsonNode created = createToken(client, me.path("roles"));
+        TokenInfo created = createToken(client);
         TokenStore.Login before = logins.of(nodes.get(0));
         Path authority = api.authority(nodes);
         String user = String.valueOf(proof.user());
@@ -66,8 +69,8 @@ public final class LoginCommand extends ClientCommand {
                 nodes,
                 new TokenStore.Login(
                         user,
-                        created.path("id").asText(),
-                        created.path("token").asText(),
+                        created.id(),
+                        Objects.requireNonNull(created.secret()).token(),
                         authority == null ? null : authority.toAbsolutePath()));
         if (before != null) {
             LogoutCommand.revoke(client, before.id());
@@ -78,11 +81,13 @@ public final class LoginCommand extends ClientCommand {
     }
 
     /** Creates a token. A wrong password surfaces here, and the server's message suffices. */
-    private JsonNode createToken(ApiClient client, JsonNode roles) throws InterruptedException {
-        Map<String, Object> body = CreateTokenCommand.body("login", roles, expires);
-        body.put("personal", true);
+    private TokenInfo createToken(ApiClient client) throws InterruptedException {
         try {
-            return client.sendJson("POST", AdminCommand.TOKENS, body);
+            return client.send(
+                    "POST",
+                    AdminCommand.TOKENS,
+                    new TokenRequest("login", null, true, false, expires),
+                    TokenInfo.class);
         } catch (AuthenticationRequiredException e) {
             throw new CliException(e.exitCode(), e.detail());
         }

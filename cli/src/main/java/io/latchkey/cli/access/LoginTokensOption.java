@@ -1,20 +1,21 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** Lists or revokes the application tokens that would survive the revocation of a login. */
 final class LoginTokensOption {
-    private static final String CREATED = "createdTokens";
-    private static final String ROTATED = "rotatedTokens";
 
     @Option(
             names = "--with-tokens",
@@ -36,9 +37,9 @@ final class LoginTokensOption {
      *
      * @param listing the token list from before the revocation
      */
-    List<String> notes(JsonNode listing, List<String> revoked) {
-        Map<String, String> created = linked(listing, revoked, CREATED);
-        Map<String, String> rotated = linked(listing, revoked, ROTATED);
+    List<String> notes(TokenList listing, List<String> revoked) {
+        Map<String, String> created = linked(listing, revoked, TokenInfo.Usage::createdTokens);
+        Map<String, String> rotated = linked(listing, revoked, TokenInfo.Usage::rotatedTokens);
         List<String> notes = new ArrayList<>();
         if (withTokens && !created.isEmpty()) {
             rotated.keySet().removeAll(created.keySet());
@@ -56,18 +57,18 @@ final class LoginTokensOption {
     }
 
     /** Returns, by ID, the display names of the other tokens that a field of the revoked tokens lists. */
-    private static Map<String, String> linked(JsonNode listing, List<String> revoked, String field) {
+    private static Map<String, String> linked(
+            TokenList listing, List<String> revoked, Function<TokenInfo.Usage, List<String>> field) {
         Set<String> ids = new HashSet<>();
-        for (JsonNode token : listing.path("tokens")) {
-            if (revoked.contains(token.path("id").asText())) {
-                token.path(field).forEach(id -> ids.add(id.asText()));
+        for (TokenInfo token : listing.tokens()) {
+            if (revoked.contains(token.id())) {
+                ids.addAll(field.apply(Objects.requireNonNull(token.usage())));
             }
         }
         Map<String, String> names = new LinkedHashMap<>();
-        for (JsonNode token : listing.path("tokens")) {
-            String id = token.path("id").asText();
-            if (ids.contains(id) && !revoked.contains(id)) {
-                names.put(id, token.path("name").asText() + " (" + id + ")");
+        for (TokenInfo token : listing.tokens()) {
+            if (ids.contains(token.id()) && !revoked.contains(token.id())) {
+                names.put(token.id(), token.name() + " (" + token.id() + ")");
             }
         }
         return names;

@@ -1,6 +1,5 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -10,10 +9,11 @@ import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.TokenStore;
+import io.latchkey.server.api.access.TokenList;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -45,9 +45,9 @@ public final class LogoutCommand extends ClientCommand {
     }
 
     private void signOut(ApiClient client, String id) throws InterruptedException {
-        JsonNode before;
+        TokenList before;
         try {
-            before = client.send("GET", AdminCommand.TOKENS, Map.of(), null);
+            before = client.get(AdminCommand.TOKENS, TokenList.class);
         } catch (AuthenticationRequiredException e) {
             if (created.isGiven()) {
                 throw new CliException(
@@ -57,7 +57,7 @@ public final class LogoutCommand extends ClientCommand {
             return;
         }
         if (created.isGiven()) {
-            client.send("DELETE", created.path(id), Map.of(), null);
+            client.send("DELETE", created.path(id), null, NoContent.class);
         } else {
             revoke(client, id);
         }
@@ -67,7 +67,7 @@ public final class LogoutCommand extends ClientCommand {
     /** Revokes a token. It is not an error if the token is already invalid. */
     static void revoke(ApiClient client, String id) throws InterruptedException {
         try {
-            client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), Map.of(), null);
+            client.send("DELETE", AdminCommand.TOKENS + "/" + KeyName.encode(id), null, NoContent.class);
         } catch (AuthenticationRequiredException e) {
             return; // It has expired or was already revoked.
         } catch (CliException e) {

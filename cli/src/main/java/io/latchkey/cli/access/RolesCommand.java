@@ -1,13 +1,14 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.access.RoleInfo;
+import io.latchkey.server.api.access.RoleList;
+import io.latchkey.server.api.access.RoleRequest;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,10 +38,12 @@ public final class RolesCommand extends CommandGroup {
     static final class ListRoles extends AdminCommand {
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode answer = queryNode(ROLES);
-            Table table = Table.of("ROLE=name, KIND, RULES")
-                    .with("KIND", role -> role.path("builtIn").asBoolean() ? "built in" : "own");
-            return new CommandResult(answer, table.rows(answer.path("roles")));
+            RoleList answer = get(ROLES, RoleList.class);
+            Table table = new Table("ROLE", "KIND", "RULES");
+            answer.roles()
+                    .forEach(role -> table.row(
+                            role.name(), role.builtIn() ? "built in" : "own", String.join(", ", role.rules())));
+            return new CommandResult(answer, table);
         }
     }
 
@@ -75,8 +78,9 @@ public final class RolesCommand extends CommandGroup {
             if (none == !rules.isEmpty()) {
                 throw usageError("specify either at least one RULE in quotes, such as \"read orders/\", or --no-rules");
             }
-            JsonNode role = send("PUT", ROLES + "/" + KeyName.encode(name), Map.of("rules", rules));
-            return new CommandResult(role, name + " allows: " + (none ? "nothing" : Table.joined(role.path("rules"))));
+            RoleInfo role =
+                    send("PUT", ROLES + "/" + KeyName.encode(name), new RoleRequest(rules, null), RoleInfo.class);
+            return new CommandResult(role, name + " allows: " + (none ? "nothing" : String.join(", ", role.rules())));
         }
     }
 
@@ -90,7 +94,7 @@ public final class RolesCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            send("DELETE", ROLES + "/" + KeyName.encode(name), null);
+            delete(ROLES + "/" + KeyName.encode(name));
             return new CommandResult(null, "removed " + name);
         }
     }

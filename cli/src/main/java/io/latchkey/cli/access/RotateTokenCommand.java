@@ -1,12 +1,14 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.server.api.access.RotationRequest;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenLifetime;
+import io.latchkey.server.api.access.TokenList;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,40 +40,26 @@ final class RotateTokenCommand extends AdminCommand {
             paramLabel = "TIME",
             converter = CreateTokenCommand.LifetimeConverter.class,
             description = "Lifetime from now, such as 90d, or 'never'. Default: the token's previous lifetime.")
-    private @Nullable Duration expires;
+    private TokenLifetime expires = TokenLifetime.DEFAULT;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        Map<String, Object> body = body();
-        String id = argument.findIn(queryNode(TOKENS)).path("id").asText();
-        JsonNode token = send("POST", TOKENS + "/" + id + "/rotate", body);
+        String id = argument.findIn(get(TOKENS, TokenList.class)).id();
+        RotationRequest request = new RotationRequest(overlap == null ? null : overlap.toMillis(), expires);
+        TokenInfo token = send("POST", TOKENS + "/" + id + "/rotate", request, TokenInfo.class);
+        TokenInfo.Secret secret = Objects.requireNonNull(token.secret());
         if (!asJson()) {
-            printNote("rotated token " + id + " for " + token.path("name").asText() + ", expires: "
-                    + ListTokensCommand.expiry(token) + "; the secret will not be shown again");
-            if (token.path("limited").asBoolean()) {
+            printNote("rotated token " + id + " for " + token.name() + ", expires: " + ListTokensCommand.expiry(token)
+                    + "; the secret will not be shown again");
+            if (secret.limited()) {
                 printNote("the lifetime is limited by the token that created it, or that you authenticated with");
             }
             printNote(
-                    token.hasNonNull("overlap")
-                            ? "the previous secret is " + ListTokensCommand.validity(token.path("overlap"))
+                    token.overlap() != null
+                            ? "the previous secret is " + ListTokensCommand.validity(token.overlap())
                                     + "; 'latchkey tokens list' shows whether it is in use"
                             : "the previous secret is no longer valid");
         }
-        return new CommandResult(token, token.path("token").asText());
-    }
-
-    private Map<String, Object> body() {
-        Map<String, Object> body = new TreeMap<>();
-        if (overlap != null) {
-            body.put("overlapMs", overlap.toMillis());
-        }
-        if (CreateTokenCommand.LifetimeConverter.NEVER.equals(expires)) {
-            body.put("neverExpires", true);
-        } else if (Duration.ZERO.equals(expires)) {
-            throw usageError("--expires must be greater than zero");
-        } else if (expires != null) {
-            body.put("expiresInMs", expires.toMillis());
-        }
-        return body;
+        return new CommandResult(token, secret.token());
     }
 }

@@ -1,8 +1,9 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenList;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Parameters;
@@ -15,24 +16,21 @@ final class TokenArgument {
     private String text = "";
 
     /** Finds the token in the server's list. An ID takes precedence over a name, and a valid token over an expired one. */
-    JsonNode findIn(JsonNode list) {
-        List<JsonNode> named = new ArrayList<>();
-        for (JsonNode token : list.path("tokens")) {
-            if (token.path("id").asText().equals(text)) {
+    TokenInfo findIn(TokenList list) {
+        List<TokenInfo> named = new ArrayList<>();
+        for (TokenInfo token : list.tokens()) {
+            if (token.id().equals(text)) {
                 return token;
-            } else if (token.path("name").asText().equals(text)) {
+            } else if (token.name().equals(text)) {
                 named.add(token);
             }
         }
-        List<JsonNode> valid = named.stream()
-                .filter(token -> !token.path("expired").asBoolean())
-                .toList();
-        List<JsonNode> found = valid.isEmpty() ? named : valid;
+        List<TokenInfo> valid = named.stream().filter(token -> !token.expired()).toList();
+        List<TokenInfo> found = valid.isEmpty() ? named : valid;
         if (found.size() == 1) {
             return found.get(0);
         } else if (!found.isEmpty()) {
-            List<String> ids =
-                    found.stream().map(token -> token.path("id").asText()).toList();
+            List<String> ids = found.stream().map(TokenInfo::id).toList();
             throw new CliException(
                     ExitCode.USAGE,
                     "several tokens are named '" + text + "'; pass one of their IDs: " + String.join(", ", ids));

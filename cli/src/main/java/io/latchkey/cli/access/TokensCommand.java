@@ -1,11 +1,11 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.api.access.TokenList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,9 +53,9 @@ public final class TokensCommand extends CommandGroup {
                         "nothing was revoked: pass the token ID from 'latchkey tokens list', not the secret. Other users of"
                                 + " this machine can see command arguments");
             }
-            JsonNode before = send("GET", TOKENS, null);
+            TokenList before = get(TOKENS, TokenList.class);
             for (String id : ids) {
-                send("DELETE", created.path(id), null);
+                delete(created.path(id));
                 if (!asJson()) {
                     out().println("revoked " + id);
                 }

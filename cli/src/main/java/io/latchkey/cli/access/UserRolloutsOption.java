@@ -1,9 +1,9 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.access.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +27,17 @@ final class UserRolloutsOption {
         return abort;
     }
 
-    private static String describe(JsonNode rollout) {
-        String namespace = rollout.path("namespace").asText();
-        return (namespace.isEmpty()
+    private static String describe(UserInfo.ActiveRollout rollout) {
+        return (rollout.namespace() == null
                         ? "one in a namespace that you cannot read"
-                        : namespace + " " + rollout.path("number").asText())
-                + " (" + rollout.path("state").asText() + ")";
+                        : rollout.namespace() + " " + rollout.number())
+                + " (" + rollout.state() + ")";
     }
 
     /** Returns what {@link #apply} would abort or leave. */
-    Optional<String> preview(JsonNode user) {
-        List<String> listed = user.path("rollouts")
-                .valueStream()
-                .map(UserRolloutsOption::describe)
-                .toList();
+    Optional<String> preview(UserInfo user) {
+        List<String> listed =
+                user.rollouts().stream().map(UserRolloutsOption::describe).toList();
         return listed.isEmpty()
                 ? Optional.empty()
                 : Optional.of("these rollouts and scheduled releases would " + (abort ? "be aborted: " : "continue: ")
@@ -53,21 +50,22 @@ final class UserRolloutsOption {
      * @param user the user as the server describes it
      * @throws CliException if any rollout could not be aborted; the others are aborted
      */
-    Optional<String> apply(JsonNode user, Sender sender) throws InterruptedException {
-        String name = user.path("name").asText();
+    Optional<String> apply(UserInfo user, Sender sender) throws InterruptedException {
+        String name = user.name();
         List<String> listed = new ArrayList<>();
         List<String> failed = new ArrayList<>();
-        for (JsonNode rollout : user.path("rollouts")) {
-            String namespace = rollout.path("namespace").asText();
-            String number = rollout.path("number").asText();
+        for (UserInfo.ActiveRollout rollout : user.rollouts()) {
+            String namespace = rollout.namespace();
             String described = describe(rollout);
             listed.add(described);
-            if (abort && namespace.isEmpty()) {
+            if (!abort) {
+                continue;
+            } else if (namespace == null) {
                 failed.add(described);
-            } else if (abort) {
+            } else {
                 try {
                     sender.post(
-                            "/namespaces/" + KeyName.encode(namespace) + "/rollouts/" + number + "/abort",
+                            "/namespaces/" + KeyName.encode(namespace) + "/rollouts/" + rollout.number() + "/abort",
                             Map.of("comment", "requested by " + name + ", who has lost access"));
                 } catch (CliException e) {
                     failed.add(described + ": " + e.getMessage());

@@ -1,7 +1,5 @@
 package io.latchkey.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiOptions;
 import io.latchkey.cli.support.CliException;
@@ -14,12 +12,15 @@ import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.SecretFile;
 import io.latchkey.cli.support.Table;
 import io.latchkey.cli.support.Terminal;
+import io.latchkey.server.api.access.RoleList;
+import io.latchkey.server.api.access.SignOutRequest;
+import io.latchkey.server.api.access.UserInfo;
+import io.latchkey.server.api.access.UserList;
+import io.latchkey.server.api.access.UserRequest;
+import io.latchkey.server.api.cluster.SessionList;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,15 +59,6 @@ public final class UsersCommand extends CommandGroup {
             "authentication is disabled because no users exist; create the first with: latchkey users add NAME"
                     + " --role admin";
 
-    /** Returns the user with this name, or a missing node. */
-    private static JsonNode findUser(String name, JsonNode answer) {
-        return answer.path("users")
-                .valueStream()
-                .filter(user -> user.path("name").asText().equals(name))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
-    }
-
     /** The base of the user commands, which distinguish a user's new password from the caller's own. */
     private abstract static class UserCommand extends AdminCommand {
         void post(String path, Object body) throws InterruptedException {
@@ -79,6 +71,13 @@ public final class UsersCommand extends CommandGroup {
                 throw usageError("--with-tokens and --keep-tokens cannot be combined");
             }
             return revoke || keep ? Optional.of(revoke) : Optional.empty();
+        }
+
+        UserInfo requireUser(String name) throws InterruptedException {
+            return get(USERS, UserList.class)
+                    .find(name)
+                    .orElseThrow(() -> new CliException(
+                            ExitCode.NOT_FOUND, "user " + name + " not found; see 'latchkey users list'"));
         }
 
         UserCommand() {
@@ -130,19 +129,20 @@ public final class UsersCommand extends CommandGroup {
             if (withoutPassword && password.given()) {
                 throw usageError("--no-password and --password-file cannot be combined");
             }
-            JsonNode before = queryNode(USERS);
-            if (withoutPassword && before.path("users").isEmpty()) {
+            UserList before = get(USERS, UserList.class);
+            if (withoutPassword && before.users().isEmpty()) {
                 throw usageError("the first user must have a password, in order to create other users");
             }
-            if (!findUser(name, before).isMissingNode()) {
+            if (before.find(name).isPresent()) {
                 throw new CliException(
                         ExitCode.CONFLICT,
                         "user " + name + " already exists; to change it, run: latchkey users set " + name);
             }
-            boolean first = before.path("users").isEmpty();
-            long denied = first && AnonymousClients.rules(queryNode(ROLES)).isEmpty()
-                    ? queryNode("/sessions").path("total").asLong()
-                    : 0;
+            boolean first = before.users().isEmpty();
+            long denied =
+                    first && AnonymousClients.rules(get(ROLES, RoleList.class)).isEmpty()
+                            ? get("/sessions", SessionList.class).total()
+                            : 0;
             String denial = "the first user enables authentication on all ports, which denies the requests of "
                     + denied + " existing " + (denied == 1 ? "session" : "sessions")
                     + " ('latchkey access status'). To keep serving unauthenticated clients on the client port, first"
@@ -154,14 +154,13 @@ public final class UsersCommand extends CommandGroup {
                 printNote(denial);
                 confirmation.require(this, "create user " + name + " and deny unauthenticated clients?");
             }
-            Map<String, Object> body = new TreeMap<>(Map.of("roles", roles));
+
             ScopeRoleWarning.of(roles).ifPresent(this::printNote);
-            if (!withoutPassword) {
-                body.put("password", password.of(name));
-            }
-            JsonNode created = send("PUT", USERS + "/" + KeyName.encode(name), body);
+            UserRequest request =
+                    new UserRequest(withoutPassword ? null : password.of(name), roles, null, null, null, null);
+            UserInfo created = send("PUT", USERS + "/" + KeyName.encode(name), request, UserInfo.class);
             CommandResult answer = new CommandResult(
-                    created, "created user " + name + " with roles: " + Table.joined(created.path("roles")));
+                    created, "created user " + name + " with roles: " + String.join(", ", created.roles()));
             return first
                     ? answer.withNote(
                             "authentication is now enabled on all ports; sign in with: latchkey login --api " + node())
@@ -179,27 +178,25 @@ public final class UsersCommand extends CommandGroup {
     static final class ListUsers extends UserCommand {
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode answer = queryNode(USERS);
-            Table table = Table.of("USER=name, ROLES, STATE").with("STATE", user -> state(user) + samePerson(user));
-            return answer.path("users").isEmpty()
-                    ? new CommandResult(answer, NO_USERS)
-                    : new CommandResult(answer, table.rows(answer.path("users")));
+            UserList answer = get(USERS, UserList.class);
+            Table table = new Table("USER", "ROLES", "STATE");
+            answer.users()
+                    .forEach(user ->
+                            table.row(user.name(), String.join(", ", user.roles()), state(user) + samePerson(user)));
+            return answer.users().isEmpty() ? new CommandResult(answer, NO_USERS) : new CommandResult(answer, table);
         }
 
-        static String samePerson(JsonNode user) {
-            JsonNode others = user.path("samePerson");
-            return others.isEmpty() ? "" : ", same person as " + Table.joined(others);
+        static String samePerson(UserInfo user) {
+            return user.samePerson().isEmpty() ? "" : ", same person as " + String.join(", ", user.samePerson());
         }
 
-        private static String state(JsonNode user) {
-            if (user.path("disabled").asBoolean()) {
+        private static String state(UserInfo user) {
+            if (user.disabled()) {
                 return "disabled";
+            } else if (user.provider() != null) {
+                return "signs in with " + user.provider();
             }
-            String provider = user.path("provider").asText("");
-            if (!provider.isEmpty() && !user.path("provider").isNull()) {
-                return "signs in with " + provider;
-            }
-            return user.path("hasPassword").asBoolean() ? "active" : "no password";
+            return user.hasPassword() ? "active" : "no password";
         }
     }
 
@@ -231,8 +228,8 @@ public final class UsersCommand extends CommandGroup {
             String query = revokesTokens(withTokens, keepTokens)
                     .map(revoke -> "?withTokens=" + revoke)
                     .orElse("");
-            JsonNode before = findUser(name, queryNode(USERS));
-            send("DELETE", USERS + "/" + KeyName.encode(name) + query, null);
+            UserInfo before = requireUser(name);
+            delete(USERS + "/" + KeyName.encode(name) + query);
             CommandResult done =
                     new CommandResult(null, "removed " + name).withNote(rollouts.apply(before, this::post));
             return withTokens ? done : done.withNote(remainingTokensNote(before));
@@ -308,31 +305,24 @@ public final class UsersCommand extends CommandGroup {
                 throw usageError(
                         "nothing to change; specify --role, --disable, --enable, --new-password, --same-as, --with-tokens or --abort-rollouts");
             }
-            JsonNode before = findUser(name, queryNode(USERS));
-            if (before.isMissingNode()) {
-                throw new CliException(
-                        ExitCode.NOT_FOUND,
-                        "user " + name
-                                + " not found; see 'latchkey users list', or create it with 'latchkey users add'");
-            }
-            Map<String, Object> body = new HashMap<>();
-            body.put("disabled", disable || (!enable && before.path("disabled").asBoolean()));
-            body.put("version", before.path("version"));
-            if (!roles.isEmpty()) {
-                body.put("roles", roles);
-                ScopeRoleWarning.of(roles).ifPresent(this::printNote);
-            }
-            if (sameAs != null) {
-                body.put("samePersonAs", sameAs.isEmpty() ? null : sameAs);
-            }
-            if (withPassword) {
-                body.put("password", password.of(name));
-            }
-            JsonNode now = send("PUT", USERS + "/" + KeyName.encode(name) + withTokens(withTokens), body);
-            String state = now.path("disabled").asBoolean() ? ", disabled" : "";
+            int version = requireUser(name).version();
+            ScopeRoleWarning.of(roles).ifPresent(this::printNote);
+            UserRequest request = new UserRequest(
+                    withPassword ? password.of(name) : null,
+                    roles.isEmpty() ? null : roles,
+                    disable || enable ? disable : null,
+                    null,
+                    sameAs == null ? null : Optional.of(sameAs).filter(other -> !other.isEmpty()),
+                    version);
+            UserInfo now = send(
+                    "PUT",
+                    USERS + "/" + KeyName.encode(name) + (withTokens ? "?withTokens=true" : ""),
+                    request,
+                    UserInfo.class);
+            String state = now.disabled() ? ", disabled" : "";
             CommandResult done = new CommandResult(
                     now,
-                    "updated user " + name + " with roles: " + Table.joined(now.path("roles")) + state
+                    "updated user " + name + " with roles: " + String.join(", ", now.roles()) + state
                             + ListUsers.samePerson(now));
             if (disable || withTokens || rollouts.isGiven()) {
                 done = done.withNote(rollouts.apply(now, this::post));
@@ -375,15 +365,15 @@ public final class UsersCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            Map<String, Object> body = new TreeMap<>(Map.of("disable", disable));
-            revokesTokens(withTokens, keepTokens).ifPresent(revoke -> body.put("withTokens", revoke));
-            JsonNode before = queryNode(USERS);
-            String others = Table.joined(findUser(name, before).path("samePerson"));
+            SignOutRequest request = new SignOutRequest(
+                    disable, revokesTokens(withTokens, keepTokens).orElse(null));
+            UserInfo before = requireUser(name);
+            String others = String.join(", ", before.samePerson());
             if (confirmation.dryRun()) {
                 printNote("dry run; this would sign out " + (disable ? "and disable " : "") + name
                         + (others.isEmpty() ? "" : ", " + others));
                 if (disable || withTokens || rollouts.isGiven()) {
-                    rollouts.preview(findUser(name, before)).ifPresent(this::printNote);
+                    rollouts.preview(before).ifPresent(this::printNote);
                 }
                 return CommandResult.NONE;
             } else if (!others.isEmpty()) { // They may have been matched by a name that two people share.
@@ -392,10 +382,10 @@ public final class UsersCommand extends CommandGroup {
                         "sign out " + name + " and the linked accounts " + others
                                 + "? If they belong to different people, cancel and remove the link by linking the user to itself: latchkey users set NAME --same-as NAME.");
             }
-            JsonNode answer = send("POST", USERS + "/" + KeyName.encode(name) + "/sign-out", body);
-            String names = String.join(" and ", Table.texts(answer.path("users"), "name"));
+            UserList answer = send("POST", USERS + "/" + KeyName.encode(name) + "/sign-out", request, UserList.class);
+            String names = answer.users().stream().map(UserInfo::name).collect(Collectors.joining(" and "));
             CommandResult done = new CommandResult(answer, "signed out " + names + (disable ? ", now disabled" : ""));
-            for (JsonNode user : answer.path("users")) {
+            for (UserInfo user : answer.users()) {
                 done = done.withNote(remainingTokensNote(user));
                 if (disable || withTokens || rollouts.isGiven()) {
                     done = done.withNote(rollouts.apply(user, this::post));
@@ -425,27 +415,17 @@ public final class UsersCommand extends CommandGroup {
         }
     }
 
-    private static String withTokens(boolean revoke) {
-        return revoke ? "?withTokens=true" : "";
-    }
-
-    /**
-     * Describes the user's application tokens that remain valid, and how to revoke them.
-     *
-     * @param user the user as returned by the API
-     */
-    private static Optional<String> remainingTokensNote(JsonNode user) {
-        JsonNode tokens = user.path("tokens");
-        String shown = tokens.valueStream()
+    /** Describes the user's application tokens that remain valid, and how to revoke them. */
+    private static Optional<String> remainingTokensNote(UserInfo user) {
+        String shown = user.tokens().stream()
                 .limit(TOKENS_SHOWN)
-                .map(token ->
-                        token.path("id").asText() + " (" + token.path("name").asText() + ")")
+                .map(token -> token.id() + " (" + token.name() + ")")
                 .collect(Collectors.joining(", "));
-        int more = tokens.size() - TOKENS_SHOWN;
+        int more = user.tokens().size() - TOKENS_SHOWN;
         return shown.isEmpty()
                 ? Optional.empty()
                 : Optional.of("application tokens created by "
-                        + user.path("name").asText() + " are still valid: " + shown
+                        + user.name() + " are still valid: " + shown
                         + (more > 0 ? " and " + more + " more" : "") + "; revoke them with: latchkey tokens revoke ID");
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -8,7 +7,9 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.HttpClients;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.PrintingCommand;
+import io.latchkey.server.api.cluster.EmptyRequest;
 import io.latchkey.server.backup.Backup;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.zab.tree.DataTree;
@@ -137,7 +138,8 @@ public final class BackupCommand extends PrintingCommand {
                     "GET",
                     "/cluster/backup" + (withoutLeader ? "?withoutLeader=true" : ""),
                     Map.of(Backup.CONFIRM_HEADER, "true"),
-                    null);
+                    null,
+                    NoContent.class);
             boolean leaderless = download.hasHeader(Backup.LEADERLESS_HEADER);
             if (leaderless) {
                 printNote(
@@ -164,7 +166,7 @@ public final class BackupCommand extends PrintingCommand {
     /** Reports the stored backup for monitoring. The backup is usable even if this fails. */
     private void confirm() throws InterruptedException {
         try {
-            adminKey.send(api.client(), "POST", "/cluster/backup", Map.of(), Map.of());
+            adminKey.send(api.client(), "POST", "/cluster/backup", Map.of(), new EmptyRequest(), NoContent.class);
         } catch (CliException e) {
             printNote("WARNING: the backup was saved, but the cluster's metrics do not show it: " + e.getMessage());
         }
@@ -237,18 +239,16 @@ public final class BackupCommand extends PrintingCommand {
         }
         List<Path> old = target.deleteOutdated();
         long bytes = Files.size(target.file);
-        ObjectNode json = ApiClient.object()
-                .put("file", target.file.toString())
-                .put("bytes", bytes)
-                .put("zxid", Long.toString(tree.zxid()))
-                .put("znodes", tree.nodeCount())
-                .put("deleted", old.size());
+        Saved saved =
+                new Saved(target.file.toString(), bytes, Long.toString(tree.zxid()), tree.nodeCount(), old.size());
         List<String> lines = new ArrayList<>(List.of(String.format(
                 "saved %,d znodes as of transaction 0x%x to %s (%,d KiB)",
                 tree.nodeCount(), tree.zxid(), target.file, (bytes + 1023) >> 10)));
         old.forEach(path -> lines.add("deleted " + path));
-        return print(new CommandResult(json, lines));
+        return print(new CommandResult(saved, lines));
     }
+
+    private record Saved(String file, long bytes, String zxid, long znodes, int deleted) {}
 
     /** Saves a response to a file. The download may be large and slow, and fails only after a minute without data. */
     public static final class Download implements ApiClient.Exchange {

@@ -1,13 +1,13 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import java.util.Map;
+import io.latchkey.server.api.cluster.ClusterInfo;
+import io.latchkey.server.api.cluster.LeaderInfo;
+import io.latchkey.server.api.cluster.TransferRequest;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,20 +25,15 @@ import picocli.CommandLine.Option;
 public final class LeaderCommand extends ApiCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
-        JsonNode answer = client().get("/cluster");
-        if (!asJson() && answer.path("leader").asInt(-1) < 0) {
+        ClusterInfo cluster = client().get("/cluster", ClusterInfo.class);
+        if (!asJson() && cluster.leader() < 0) {
             throw new CliException(ExitCode.UNAVAILABLE, "the cluster currently has no leader");
         }
-        return leading(ApiClient.object()
-                .put("leader", answer.path("leader").asInt())
-                .put("epoch", answer.path("epoch").asLong()));
+        return leading(new LeaderInfo(cluster.leader(), cluster.epoch()));
     }
 
-    private static CommandResult leading(JsonNode answer) {
-        return new CommandResult(
-                answer,
-                "server " + answer.path("leader").asText() + " is the leader, epoch "
-                        + answer.path("epoch").asText());
+    private static CommandResult leading(LeaderInfo answer) {
+        return new CommandResult(answer, "server " + answer.leader() + " is the leader, epoch " + answer.epoch());
     }
 
     @Command(
@@ -60,7 +55,7 @@ public final class LeaderCommand extends ApiCommand {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            return leading(send("POST", "/cluster/leader", to == null ? Map.of() : Map.of("serverId", to)));
+            return leading(send("POST", "/cluster/leader", new TransferRequest(to), LeaderInfo.class));
         }
     }
 }

@@ -1,23 +1,24 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.cluster.MemberList;
+import io.latchkey.server.api.cluster.MemberRequest;
+import io.latchkey.server.api.cluster.MembersChangeRequest;
+import io.latchkey.server.api.cluster.MembersReplaceRequest;
+import io.latchkey.server.api.cluster.ServerInfo;
 import io.latchkey.server.membership.MemberSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,21 +43,30 @@ import picocli.CommandLine.Parameters;
         })
 public final class MembersCommand extends ApiCommand {
     private static final String PATH = "/cluster/members";
-    private static final Map<String, String> KINDS = Map.of("VOTER", "voter", "OBSERVER", "observer");
+    private static final Pattern SERVER = Pattern.compile("(\\d{1,3})=(.+)");
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        return toResult(client().get(PATH));
+        return toResult(client().get(PATH, MemberList.class));
     }
 
-    private static CommandResult toResult(JsonNode answer) {
-        List<String> lines = new ArrayList<>(Table.of(
-                        "SERVER=serverId, KIND, WEIGHT, ROLE, STATE, ACKNOWLEDGED=ackedZxid, ADDRESS, CLIENTS")
-                .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "not a member"))
-                .with("ROLE", StatusCommand::role)
-                .rows(answer.path("members"))
-                .lines());
-        if (answer.path("changing").asBoolean()) {
+    private static CommandResult toResult(MemberList answer) {
+        Table table = new Table("SERVER", "KIND", "WEIGHT", "ROLE", "STATE", "ACKNOWLEDGED", "ADDRESS", "CLIENTS");
+        for (ServerInfo server : answer.members()) {
+            ServerInfo.Addresses addresses =
+                    Objects.requireNonNullElse(server.addresses(), new ServerInfo.Addresses("", null));
+            table.row(
+                    String.valueOf(server.serverId()),
+                    server.isMember() ? server.kind().name().toLowerCase(Locale.ROOT) : "not a member",
+                    Objects.toString(server.weight(), ""),
+                    StatusCommand.role(server),
+                    server.state().toString(),
+                    Table.zxid(server.ackedZxid()),
+                    addresses.address(),
+                    Objects.toString(addresses.clients(), ""));
+        }
+        List<String> lines = new ArrayList<>(table.lines());
+        if (answer.changing()) {
             lines.add("a membership change is in progress");
         }
         return new CommandResult(answer, lines);
@@ -73,7 +83,7 @@ public final class MembersCommand extends ApiCommand {
                 "  latchkey members add 6=f.example:2888 --observer        add a non-voting member",
                 "  latchkey members add 1=a.example:2888 --weight 2"
             })
-    static final class AddMembers extends MembersChange {
+    static final class AddMembers extends AdminCommand {
         @Parameters(paramLabel = "ID=HOST:PORT", arity = "1..*", description = "Server ID and peer address.")
         private List<String> servers = List.of();
 
@@ -97,7 +107,9 @@ public final class MembersCommand extends ApiCommand {
             String more = (observer ? " observer" : "")
                     + (weight >= 0 ? " weight=" + weight : "")
                     + (clients.isEmpty() ? "" : " clients=" + clients);
-            return change("POST", "add", servers.stream().map(s -> s + more).toList());
+            List<MemberRequest.WithId> added =
+                    servers.stream().map(server -> member(server + more)).toList();
+            return toResult(send("POST", PATH, new MembersChangeRequest(added, List.of()), MemberList.class));
         }
     }
 
@@ -117,20 +129,24 @@ public final class MembersCommand extends ApiCommand {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode seen = queryNode(PATH);
+            MemberList seen = get(PATH, MemberList.class);
             requireMembers(seen);
             // Make the change conditional on the membership being unchanged.
-            String version = "\"" + seen.path("version").asInt() + "\"";
-            return toResult(send("POST", PATH, Map.of("If-Match", version), Map.of("remove", ids)));
+            String version = "\"" + seen.version() + "\"";
+            return toResult(send(
+                    "POST",
+                    PATH,
+                    Map.of("If-Match", version),
+                    new MembersChangeRequest(List.of(), ids),
+                    MemberList.class));
         }
 
         /** Rejects IDs that are not members, so that a typo cannot suggest that a server is safe to shut down. */
-        private void requireMembers(JsonNode seen) {
-            SortedSet<Integer> members = seen.path("members")
-                    .valueStream()
-                    .filter(member -> !member.path("kind").asText().equals("NONE"))
-                    .map(member -> member.path("serverId").asInt())
-                    .collect(Collectors.toCollection(TreeSet::new));
+        private void requireMembers(MemberList seen) {
+            List<Integer> members = seen.members().stream()
+                    .filter(ServerInfo::isMember)
+                    .map(ServerInfo::serverId)
+                    .toList();
             for (int id : ids) {
                 if (!members.contains(id)) {
                     throw new CliException(
@@ -147,7 +163,7 @@ public final class MembersCommand extends ApiCommand {
                 "  latchkey members set 1=a.example:2888 2=b.example:2888 4=d.example:2888",
                 "  latchkey members set 1=a.example:2888 \"4=d.example:2888 observer\""
             })
-    static final class SetMembers extends MembersChange {
+    static final class SetMembers extends AdminCommand {
         @Parameters(
                 paramLabel = "ID=HOST:PORT",
                 arity = "1..*",
@@ -161,46 +177,33 @@ public final class MembersCommand extends ApiCommand {
             if (servers.stream().anyMatch(server -> server.matches(".*,\\s*\\d+=.*"))) {
                 throw usageError("separate the servers with spaces, not commas");
             }
-            return change("PUT", "members", servers);
+            List<MemberRequest.WithId> members =
+                    servers.stream().map(MembersCommand::member).toList();
+            return toResult(send("PUT", PATH, new MembersReplaceRequest(members), MemberList.class));
         }
     }
 
-    /** Adds servers or replaces the membership. */
-    private abstract static class MembersChange extends AdminCommand {
-        private static final Pattern SERVER = Pattern.compile("(\\d{1,3})=(.+)");
-
-        /**
-         * Sends the servers and waits until the change is complete.
-         *
-         * @param servers {@code ID=HOST:PORT}, with any of the suffixes that {@code peers.servers} allows
-         */
-        final CommandResult change(String method, String field, List<String> servers) throws InterruptedException {
-            return toResult(send(
-                    method,
-                    PATH,
-                    Map.of(field, servers.stream().map(MembersChange::member).toList())));
+    /** @param text {@code ID=HOST:PORT}, with any of the suffixes that {@code peers.servers} allows */
+    private static MemberRequest.WithId member(String text) {
+        Matcher server = SERVER.matcher(text.strip());
+        if (!server.matches()) {
+            throw wrong(text, "a server must have the form ID=HOST:PORT, such as 4=d.example:2888");
         }
-
-        private static ObjectNode member(String text) {
-            Matcher server = SERVER.matcher(text.strip());
-            if (!server.matches()) {
-                throw wrong(text, "a server must have the form ID=HOST:PORT, such as 4=d.example:2888");
-            }
-            try {
-                MemberSpec entry = MemberSpec.parse(server.group(2));
-                return ApiClient.object()
-                        .put("serverId", Integer.parseInt(server.group(1)))
-                        .put("address", entry.peers() + ":" + entry.address().electionPort())
-                        .put("kind", entry.observer() ? "OBSERVER" : "VOTER")
-                        .put("weight", entry.weight())
-                        .put("clients", entry.address().clients());
-            } catch (IllegalArgumentException e) {
-                throw wrong(text, String.valueOf(e.getMessage()));
-            }
+        try {
+            MemberSpec entry = MemberSpec.parse(server.group(2));
+            return new MemberRequest.WithId(
+                    Integer.parseInt(server.group(1)),
+                    new MemberRequest(
+                            entry.peers() + ":" + entry.address().electionPort(),
+                            entry.observer() ? MemberRequest.Kind.OBSERVER : MemberRequest.Kind.VOTER,
+                            entry.weight(),
+                            entry.address().clients()));
+        } catch (IllegalArgumentException e) {
+            throw wrong(text, String.valueOf(e.getMessage()));
         }
+    }
 
-        private static CliException wrong(String text, String reason) {
-            return new CliException(ExitCode.USAGE, "'" + text + "': " + reason);
-        }
+    private static CliException wrong(String text, String reason) {
+        return new CliException(ExitCode.USAGE, "'" + text + "': " + reason);
     }
 }

@@ -1,6 +1,6 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
@@ -8,7 +8,13 @@ import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.discovery.Service;
+import io.latchkey.server.api.discovery.ServiceInstance;
+import io.latchkey.server.api.discovery.ServiceList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,43 +62,46 @@ public final class ServicesCommand extends ApiCommand {
         } else if (name != null && !search.isEmpty()) {
             throw usageError("NAME and --search are mutually exclusive");
         }
-        JsonNode response = name == null
-                ? client().getUpTo(limit, "/services?instances=0&q=" + KeyName.encode(search), "services")
-                : client().get("/services?instances=" + limit + "&name=" + KeyName.encode(name));
-        CommandResult result = name == null ? services(response) : instances(response);
+        ApiClient.Listing<ServiceList> listing = name == null
+                ? client().getUpTo(limit, "/services?instances=0&q=" + KeyName.encode(search), ServiceList.class)
+                : new ApiClient.Listing<>(
+                        client().get(
+                                        "/services?instances=" + limit + "&name=" + KeyName.encode(name),
+                                        ServiceList.class),
+                        false);
+        ServiceList response = listing.page();
+        CommandResult result = name == null ? services(listing) : instances(response);
         if (isRestricted(response)) {
             result = result.withNote(RESTRICTED);
         }
-        return response.path("complete").asBoolean()
+        return response.complete()
                 ? result
                 : result.withNote("the tree is too large to inspect completely; services or instances may be missing");
     }
 
-    private static boolean isRestricted(JsonNode response) {
-        return response.path("restricted").asBoolean();
+    private static boolean isRestricted(ServiceList response) {
+        return Boolean.TRUE.equals(response.restricted());
     }
 
-    private CommandResult services(JsonNode response) {
-        JsonNode services = response.path("services");
+    private CommandResult services(ApiClient.Listing<ServiceList> listing) {
+        ServiceList response = listing.page();
+        List<Service> services = response.services();
         if (services.isEmpty()) {
             String none = search.isEmpty() ? "no services are registered" : "no service matches";
             return new CommandResult(response, isRestricted(response) ? "no readable service was found" : none);
         }
         Table table = new Table("SERVICE", "LAYOUT", "INSTANCES", "PATH");
-        services.forEach(service -> table.row(
-                service.path("name").asText(),
-                layout(service),
-                service.path("count").asText(),
-                service.path("path").asText()));
+        services.forEach(
+                service -> table.row(service.name(), layout(service), String.valueOf(service.count()), service.path()));
         return withCount(
-                new CommandResult(response, table),
+                new CommandResult(listing, table),
                 services.size(),
-                response.path("total").asInt(),
+                response.total(),
                 "services; raise --limit to see the others");
     }
 
-    private CommandResult instances(JsonNode response) {
-        if (response.path("services").isEmpty()) {
+    private CommandResult instances(ServiceList response) {
+        if (response.services().isEmpty()) {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     "service '" + name
@@ -102,18 +111,17 @@ public final class ServicesCommand extends ApiCommand {
         Table table = new Table("ADDRESS", "LAYOUT", "SESSION", "AGE", "PATH", "METADATA");
         int shown = 0;
         int total = 0;
-        for (JsonNode service : response.path("services")) {
-            total += service.path("count").asInt();
-            for (JsonNode instance : service.path("instances")) {
+        for (Service service : response.services()) {
+            total += service.count();
+            for (ServiceInstance instance : service.instances()) {
                 shown++;
                 table.row(
-                        instance.path("address").asText(),
+                        instance.address(),
                         layout(service),
-                        instance.path("session").asText("persistent"),
-                        DurationConverter.format(response.path("nowMs").asLong()
-                                - instance.path("sinceMs").asLong()),
-                        service.path("path").asText(),
-                        metadata(instance.path("metadata")));
+                        Objects.toString(instance.session(), "persistent"),
+                        DurationConverter.format(response.nowMs() - instance.sinceMs()),
+                        service.path(),
+                        metadata(instance.metadata()));
             }
         }
         return withCount(new CommandResult(response, table), shown, total, "instances");
@@ -123,13 +131,13 @@ public final class ServicesCommand extends ApiCommand {
         return shown < total ? result.withNote("showing " + shown + " of " + total + " " + what) : result;
     }
 
-    private static String layout(JsonNode service) {
-        return service.path("layout").asText().toLowerCase(Locale.ROOT);
+    private static String layout(Service service) {
+        return service.layout().toLowerCase(Locale.ROOT);
     }
 
-    private static String metadata(JsonNode entries) {
-        return entries.propertyStream()
-                .map(entry -> entry.getKey() + "=" + abbreviate(entry.getValue().asText()))
+    private static String metadata(Map<String, String> entries) {
+        return entries.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + abbreviate(entry.getValue()))
                 .collect(Collectors.joining(" "));
     }
 

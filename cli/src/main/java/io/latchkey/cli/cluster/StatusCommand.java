@@ -1,20 +1,21 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.JsonField;
+import io.latchkey.server.api.cluster.ClusterInfo;
+import io.latchkey.server.api.cluster.ServerInfo;
+import io.latchkey.server.api.cluster.ServerRole;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -30,190 +31,165 @@ import picocli.CommandLine.Command;
             "Exit codes: 0 all queried servers are serving, 2 usage error, 5 at least one is not."
         })
 public final class StatusCommand extends ApiCommand {
+    private static final long MB = 1_000_000;
+    private static final int NEARLY_FULL_PERCENT = 70;
+
+    /** One server's response, or the reason why there is none. */
+    private record Answer(
+            String api,
+            @JsonField(inline = true) @Nullable ClusterInfo cluster,
+            @Nullable String error,
+            @Nullable Boolean reached) {}
+
     @Override
     protected CommandResult execute() throws InterruptedException {
-        ArrayNode responses = Json.array();
-        boolean allServe = true;
+        List<Answer> answers = new ArrayList<>();
         for (URI node : api().nodes()) {
-            ObjectNode answer = query(node);
-            responses.add(answer);
-            allServe &= answer.path("serving").asBoolean();
+            answers.add(query(node));
         }
-        return new CommandResult(responses, lines(responses)).with(allServe ? ExitCode.OK : ExitCode.UNAVAILABLE);
+        boolean allServe = answers.stream()
+                .allMatch(each -> each.cluster() != null && each.cluster().serving());
+        return new CommandResult(answers, lines(answers)).with(allServe ? ExitCode.OK : ExitCode.UNAVAILABLE);
     }
 
-    private ObjectNode query(URI node) throws InterruptedException {
-        ObjectNode answer = ApiClient.object();
-        answer.put("api", node.toString());
+    private Answer query(URI node) throws InterruptedException {
         ApiClient client = client().only(node); // An unusable credential file is not an outage.
         try {
-            if (client.get("/cluster") instanceof ObjectNode status) {
-                answer.setAll(status);
-            }
+            return new Answer(node.toString(), client.get("/cluster", ClusterInfo.class), null, null);
         } catch (CliException e) {
             String error = e.exitCode() == ExitCode.NOT_FOUND // Every server has a status, so 404 is unexpected.
                     ? "no Latchkey API found at " + node + "; use --api http://HOST:PORT without a path"
                     : String.valueOf(e.getMessage());
             printNote(error);
-            answer.put("error", error).put("reached", e.exitCode() != ExitCode.UNAVAILABLE);
+            return new Answer(node.toString(), null, error, e.exitCode() != ExitCode.UNAVAILABLE);
         }
-        return answer;
     }
 
-    private static List<String> lines(ArrayNode responses) {
-        List<String> lines = new ArrayList<>(Table.of(
-                        "NODE=serverId, API, ROLE, SERVING, EPOCH, COMMITTED=committedZxid, SESSIONS, ZNODES=nodes, PENDING")
-                .with("ROLE", a -> nodeRole(a, authoritativeResponse(responses)))
-                .with("SERVING", StatusCommand::serving)
-                .rows(responses)
-                .lines());
-        JsonNode servers = authoritativeResponse(responses).path("servers");
-        if (!servers.isEmpty()) {
-            lines.add("");
-            lines.addAll(Table.of("SERVER=serverId, ROLE, STATE, ACKNOWLEDGED=ackedZxid, BEHIND")
-                    .with("ROLE", server -> isQuorumLost(authoritativeResponse(responses)) ? "none" : role(server))
-                    .with("STATE", server -> state(server, isQuorumLost(authoritativeResponse(responses))))
-                    .with("BEHIND", StatusCommand::lag)
-                    .rows(servers)
-                    .lines());
+    private static List<String> lines(List<Answer> answers) {
+        List<ClusterInfo> responses = answers.stream()
+                .flatMap(each -> Stream.ofNullable(each.cluster()))
+                .toList();
+        // Only the leader of the latest epoch knows about all servers.
+        ClusterInfo best = responses.stream()
+                .max(Comparator.comparingLong(ClusterInfo::epoch)
+                        .thenComparing(each -> each.role() == ServerRole.LEADING))
+                .orElse(null);
+        List<String> lines = new ArrayList<>(
+                nodes(answers, best == null ? -1 : best.leader()).lines());
+        if (best == null) {
+            return lines;
         }
-        JsonNode reporter = authoritativeResponse(responses);
-        if (reporter.path("featureLevel").asInt()
-                < reporter.path("supportedFeatureLevel").asInt()) {
-            lines.add("");
-            lines.add("feature level " + reporter.path("featureLevel") + " of " + reporter.path("supportedFeatureLevel")
+        lines.add("");
+        lines.addAll(servers(best).lines());
+        List<String> notes = new ArrayList<>();
+        if (best.featureLevel() < best.supportedFeatureLevel()) {
+            notes.add("feature level " + best.featureLevel() + " of " + best.supportedFeatureLevel()
                     + ": some features are disabled until every member is running the new version");
         }
-        addCapacity(responses, lines);
-        for (JsonNode server : servers) {
-            if (server.path("kind").asText().equals("NONE")) {
-                lines.add("");
-                lines.add("WARNING: server " + server.path("serverId").asText()
+        for (ServerInfo server : best.servers()) {
+            if (!server.isMember()) {
+                notes.add("WARNING: server " + server.serverId()
                         + " is not a member, so it adds no fault tolerance; see 'latchkey members'");
             }
         }
-        for (JsonNode a : responses) {
-            for (JsonNode error : a.path("attention")) {
-                lines.add("");
-                lines.add("WARNING: server " + a.path("serverId").asText() + ": " + error.asText());
-            }
+        for (ClusterInfo response : responses) {
+            warnings(response).forEach(warning -> notes.add("WARNING: server " + response.serverId() + ": " + warning));
         }
+        notes.forEach(note -> lines.addAll(List.of("", note)));
         return lines;
     }
 
-    /** The servers respond one at a time, so an election can fall between two responses. */
-    private static String nodeRole(JsonNode answer, JsonNode authoritative) {
-        if (answer.has("error") && !answer.path("reached").asBoolean()) {
-            return "unreachable";
-        }
-        int leader = authoritative.path("leader").asInt();
-        return isLeading(answer)
-                        && leader > 0
-                        && leader != answer.path("serverId").asInt()
-                ? "former leader"
-                : role(answer);
-    }
-
-    private static boolean isLeading(JsonNode answer) {
-        return answer.path("role").asText().equals("LEADING");
-    }
-
-    /** Adds the remaining capacity of each queried server, with the tightest limit first. */
-    private static void addCapacity(ArrayNode responses, List<String> lines) {
-        if (responses.findValue("room") == null) {
-            return; // No server has reported it.
-        }
-        Table capacities = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
-        List<String> heaps = new ArrayList<>();
-        for (JsonNode answer : responses) {
-            String node = answer.path("serverId").asText();
-            JsonNode capacity = answer.path("room");
-            Stream.of(
-                            new Capacity("data", capacity.path("dataBytes"), capacity.path("dataBytesMax"), true),
-                            new Capacity("clients", capacity.path("clients"), capacity.path("clientsMax"), false),
-                            new Capacity("watches", capacity.path("watchBytes"), capacity.path("watchBytesMax"), true),
-                            new Capacity(
-                                    "HTTP connections",
-                                    capacity.path("httpConnections"),
-                                    capacity.path("httpConnectionsMax"),
-                                    false),
-                            new Capacity(
-                                    "HTTP waiting",
-                                    capacity.path("httpWaiting"),
-                                    capacity.path("httpWaitingMax"),
-                                    false))
-                    .filter(each -> each.max.asLong() > 0)
-                    .sorted(Comparator.comparingLong(Capacity::percent).reversed())
-                    .forEach(each -> capacities.row(
-                            node,
-                            each.what,
-                            each.text(each.used),
-                            each.text(each.max),
-                            String.valueOf(each.percent())));
-            if (capacity.has("heapBytes")) {
-                heaps.add("server " + node + " heap: "
-                        + capacity.path("heapBytes").asLong() / Capacity.MB + " MB");
+    private static Table nodes(List<Answer> answers, int leader) {
+        Table table = new Table(
+                "NODE", "API", "ROLE", "SERVING", "EPOCH", "COMMITTED", "SESSIONS", "ZNODES", "PENDING", "HEAP");
+        for (Answer answer : answers) {
+            ClusterInfo node = answer.cluster();
+            if (node == null) {
+                boolean reached = Boolean.TRUE.equals(answer.reached());
+                table.row(
+                        "",
+                        answer.api(),
+                        reached ? "unknown" : "unreachable",
+                        reached ? "unknown" : "NO",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "",
+                        "");
+            } else {
+                table.row(
+                        String.valueOf(node.serverId()),
+                        answer.api(),
+                        role(node, leader),
+                        !node.serving() ? "NO" : node.readOnly() ? "READ-ONLY, disk nearly full" : "yes",
+                        String.valueOf(node.epoch()),
+                        Table.zxid(node.committedZxid()),
+                        String.valueOf(node.sessions()),
+                        String.valueOf(node.nodes()),
+                        String.valueOf(node.pending()),
+                        node.room().heapBytes() / MB + " MB");
             }
         }
-        lines.add("");
-        lines.addAll(capacities.lines());
-        lines.addAll(heaps);
+        return table;
     }
 
-    private record Capacity(String what, JsonNode used, JsonNode max, boolean bytes) {
-        private static final long MB = 1_000_000;
-
-        long percent() {
-            return used.asLong() * 100 / max.asLong();
+    private static Table servers(ClusterInfo cluster) {
+        Table table = new Table("SERVER", "ROLE", "STATE", "ACKNOWLEDGED", "BEHIND");
+        boolean lost = cluster.isQuorumLost();
+        for (ServerInfo server : cluster.servers()) {
+            ServerInfo.Lag lag = server.lag();
+            table.row(
+                    String.valueOf(server.serverId()),
+                    lost ? "none" : role(server),
+                    (lost && server.state() == ServerInfo.State.SYNCHRONIZING ? "not serving" : server.state())
+                            + (server.isDiskStalled() ? ", DISK STALLED" : ""),
+                    Table.zxid(server.ackedZxid()),
+                    lag == null || lag.behindSeconds() == 0
+                            ? ""
+                            : lag.behindTransactions() + " changes, " + lag.behindSeconds() + " s");
         }
+        return table;
+    }
 
-        String text(JsonNode amount) {
-            return bytes ? amount.asLong() / MB + " MB" : amount.asText();
+    /** Adds the nearly reached connection limits to the server's own warnings, which cover its memory. */
+    private static List<String> warnings(ClusterInfo node) {
+        ClusterInfo.Capacity room = node.room();
+        List<String> warnings = new ArrayList<>(node.attention());
+        addIfNearlyFull(warnings, room.clients(), room.clientsMax(), "client port connections");
+        addIfNearlyFull(
+                warnings, room.httpConnections(), room.httpConnectionsMax(), "HTTP connections (http.connectionsMax)");
+        addIfNearlyFull(
+                warnings, room.httpWaiting(), room.httpWaitingMax(), "event streams and long polls (http.waitingMax)");
+        return warnings;
+    }
+
+    private static void addIfNearlyFull(List<String> warnings, long used, long max, String what) {
+        if (max > 0 && used * 100 >= max * NEARLY_FULL_PERCENT) {
+            warnings.add(used + " of " + max + " " + what + " are in use; new ones are rejected at the limit");
         }
     }
 
-    private static String serving(JsonNode node) {
-        if (!node.path("serving").asBoolean()) {
-            return node.path("reached").asBoolean() ? "unknown" : "NO"; // The server did not report it.
+    /** The servers respond one at a time, so an election can fall between two responses. */
+    private static String role(ClusterInfo node, int leader) {
+        if (node.role() == ServerRole.LEADING && leader > 0 && leader != node.serverId()) {
+            return "former leader";
         }
-        return node.path("readOnly").asBoolean() ? "READ-ONLY, disk nearly full" : "yes";
+        return node.role() == ServerRole.LOOKING && node.isQuorumLost() ? "quorum lost" : role(node.role());
     }
 
-    /**
-     * Selects the response that describes the cluster: one from the latest epoch, and preferably the leader's, because
-     * only the leader knows about all servers.
-     */
-    private static JsonNode authoritativeResponse(ArrayNode responses) {
-        return responses
-                .valueStream()
-                .filter(answer -> !answer.has("error"))
-                .max(Comparator.comparingLong(
-                                (JsonNode answer) -> answer.path("epoch").asLong())
-                        .thenComparing(StatusCommand::isLeading))
-                .orElse(responses.path(0));
+    static String role(ServerInfo server) {
+        return server.role() == ServerRole.FOLLOWING && server.kind() == ServerInfo.Kind.OBSERVER
+                ? "observer"
+                : role(server.role());
     }
 
-    private static boolean isQuorumLost(JsonNode response) {
-        return response.path("warnings").findValuesAsText("kind").contains("quorum-lost");
-    }
-
-    private static String state(JsonNode server, boolean quorumLost) {
-        String state = server.path("state").asText();
-        return (quorumLost && state.equals("synchronizing") ? "not serving" : state)
-                + (server.path("diskHangs").asBoolean() ? ", DISK STALLED" : "");
-    }
-
-    private static String lag(JsonNode server) {
-        long seconds = server.path("behindSeconds").asLong();
-        return seconds == 0 ? "" : server.path("behindTransactions").asText() + " changes, " + seconds + " s";
-    }
-
-    static String role(JsonNode server) {
-        return switch (server.path("role").asText()) {
-            case "LEADING" -> "leader";
-            case "FOLLOWING" -> server.path("kind").asText().equals("OBSERVER") ? "observer" : "follower";
-            case "LOOKING" -> isQuorumLost(server) ? "quorum lost" : "electing a leader";
-            default -> "unknown";
+    private static String role(ServerRole role) {
+        return switch (role) {
+            case LEADING -> "leader";
+            case FOLLOWING -> "follower";
+            case LOOKING -> "electing a leader";
+            case UNKNOWN -> "unknown";
         };
     }
 }

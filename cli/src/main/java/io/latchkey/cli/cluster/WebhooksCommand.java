@@ -1,6 +1,5 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
@@ -8,11 +7,15 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.SecretFile;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.cluster.EmptyRequest;
+import io.latchkey.server.api.webhook.WebhookInfo;
+import io.latchkey.server.api.webhook.WebhookList;
+import io.latchkey.server.api.webhook.WebhookRequest;
+import io.latchkey.server.api.webhook.WebhookTestResult;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,36 +49,36 @@ public final class WebhooksCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode response = queryNode(WEBHOOKS);
-            if (response.path("webhooks").isEmpty()) {
+            WebhookList response = get(WEBHOOKS, WebhookList.class);
+            if (response.webhooks().isEmpty()) {
                 return new CommandResult(response, "no webhooks; add one with 'latchkey webhooks add NAME URL'");
             }
             Table table = new Table(
                     "NAME", "HOST", "EVENTS", "NAMESPACES", "FORMAT", "DELIVERED", "PENDING", "LOST", "LAST ERROR");
-            for (JsonNode webhook : response.path("webhooks")) {
+            for (WebhookInfo webhook : response.webhooks()) {
                 table.row(
-                        webhook.path("name").asText(),
-                        URI.create(webhook.path("url").asText()).getAuthority(), // The path may be a credential.
+                        webhook.name(),
+                        URI.create(webhook.url()).getAuthority(), // The path may be a credential.
                         events(webhook),
-                        filter(webhook.path("namespaces")),
-                        webhook.path("format").asText(STANDARD),
-                        webhook.path("delivered").asText(),
-                        webhook.path("pending").asText(),
-                        webhook.path("lost").asText(),
-                        webhook.path("lastError").asText(""));
+                        filter(webhook.namespaces()),
+                        webhook.format(),
+                        String.valueOf(webhook.delivered()),
+                        String.valueOf(webhook.pending()),
+                        String.valueOf(webhook.lost()),
+                        Objects.toString(webhook.lastError(), ""));
             }
             return new CommandResult(response, table);
         }
 
         /** The default events of a chat format are too many for a column. */
-        private static String events(JsonNode webhook) {
-            JsonNode events = webhook.path("events");
-            boolean standard = webhook.path("format").asText(STANDARD).equals(STANDARD);
+        private static String events(WebhookInfo webhook) {
+            List<String> events = webhook.events();
+            boolean standard = webhook.format().equals(STANDARD);
             return standard || events.size() <= EVENTS_SHOWN_MAX ? filter(events) : events.size() + " types";
         }
 
-        private static String filter(JsonNode names) {
-            return names.isEmpty() ? "all" : Table.joined(names);
+        private static String filter(List<String> names) {
+            return names.isEmpty() ? "all" : String.join(", ", names);
         }
     }
 
@@ -134,25 +137,23 @@ public final class WebhooksCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            Map<String, Object> body =
-                    new HashMap<>(Map.of("name", name, "url", url, "events", events, "namespaces", namespaces));
-            body.put("format", format);
-            if (authorizationFile != null) {
-                body.put(
-                        "authorization",
-                        SecretFile.read(authorizationFile, "the authorization header")
-                                .strip());
-            }
-            if (serviceSecretFile != null) {
-                body.put(
-                        "serviceSecret",
-                        SecretFile.read(serviceSecretFile, "the service secret").strip());
-            }
-            JsonNode webhook = send("POST", WEBHOOKS, body);
+            WebhookRequest request = new WebhookRequest(
+                    name,
+                    url,
+                    events,
+                    namespaces,
+                    format,
+                    read(authorizationFile, "the authorization header"),
+                    read(serviceSecretFile, "the service secret"));
+            WebhookInfo webhook = send("POST", WEBHOOKS, request, WebhookInfo.class);
             if (!asJson()) {
                 printNote("added webhook " + name + "; its signing secret will not be shown again");
             }
-            return new CommandResult(webhook, webhook.path("secret").asText());
+            return new CommandResult(webhook, Objects.requireNonNull(webhook.secret()));
+        }
+
+        private static @Nullable String read(@Nullable Path file, String what) {
+            return file == null ? null : SecretFile.read(file, what).strip();
         }
     }
 
@@ -167,14 +168,14 @@ public final class WebhooksCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode result = send("POST", WEBHOOKS + "/" + KeyName.encode(name) + "/test", Map.of());
-            return result.path("delivered").asBoolean()
-                    ? new CommandResult(
-                            result, "delivered: HTTP " + result.path("status").asInt())
-                    : new CommandResult(
-                                    result,
-                                    "not delivered: " + result.path("error").asText())
-                            .with(ExitCode.FAILED);
+            WebhookTestResult result = send(
+                    "POST",
+                    WEBHOOKS + "/" + KeyName.encode(name) + "/test",
+                    new EmptyRequest(),
+                    WebhookTestResult.class);
+            return result.delivered()
+                    ? new CommandResult(result, "delivered: HTTP " + result.status())
+                    : new CommandResult(result, "not delivered: " + result.error()).with(ExitCode.FAILED);
         }
     }
 
@@ -188,7 +189,7 @@ public final class WebhooksCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            send("DELETE", WEBHOOKS + "/" + KeyName.encode(name), null);
+            delete(WEBHOOKS + "/" + KeyName.encode(name));
             return asJson() ? CommandResult.NONE : new CommandResult(null, "removed webhook " + name);
         }
     }

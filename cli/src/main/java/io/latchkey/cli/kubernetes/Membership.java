@@ -1,6 +1,8 @@
 package io.latchkey.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.server.api.cluster.MemberList;
+import io.latchkey.server.api.cluster.ServerInfo;
+import io.latchkey.server.api.cluster.ServerRole;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -13,27 +15,25 @@ import java.util.TreeSet;
  * @param leader the leader's ID, or 0 if there is none
  */
 record Membership(int version, boolean changing, SortedSet<Integer> members, Set<Integer> healthy, int leader) {
-    /** Parses the response to {@code GET /cluster/members}. */
-    static Membership parse(JsonNode response) {
+    static Membership of(MemberList response) {
         SortedSet<Integer> members = new TreeSet<>();
         Set<Integer> healthy = new TreeSet<>();
         int leader = 0;
-        for (JsonNode server : response.path("members")) {
-            int id = server.path("serverId").asInt();
-            if (!server.path("kind").asText().equals("NONE")) {
+        for (ServerInfo server : response.members()) {
+            int id = server.serverId();
+            if (server.isMember()) {
                 members.add(id);
             }
-            if (server.path("state").asText().equals("up")) {
-                if (!server.path("diskHangs").asBoolean()) {
+            if (server.state() == ServerInfo.State.UP) {
+                if (!server.isDiskStalled()) {
                     healthy.add(id);
                 }
-                if (server.path("role").asText().equals("LEADING")) {
+                if (server.role() == ServerRole.LEADING) {
                     leader = id;
                 }
             }
         }
-        return new Membership(
-                response.path("version").asInt(), response.path("changing").asBoolean(), members, healthy, leader);
+        return new Membership(response.version(), response.changing(), members, healthy, leader);
     }
 
     /** Returns whether the cluster stores its members, so that a change of {@code peers.servers} cannot affect them. */

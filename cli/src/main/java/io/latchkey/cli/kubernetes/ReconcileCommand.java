@@ -4,6 +4,11 @@ import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.NoContent;
+import io.latchkey.server.api.cluster.MemberList;
+import io.latchkey.server.api.cluster.MemberRequest;
+import io.latchkey.server.api.cluster.MembersReplaceRequest;
+import io.latchkey.server.api.cluster.TransferRequest;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,7 +154,7 @@ public final class ReconcileCommand extends AdminCommand {
     private @Nullable Membership membership() throws InterruptedException {
         try {
             reloadChangedCa();
-            return Membership.parse(queryNode(MEMBERS));
+            return Membership.of(get(MEMBERS, MemberList.class));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.UNAVAILABLE) {
                 throw e;
@@ -175,15 +180,22 @@ public final class ReconcileCommand extends AdminCommand {
                 report("evicted pod " + set.podName(pod.serverId()));
             }
             case Step.TransferLeadership(int from) -> {
-                send("POST", "/cluster/leader", Map.of());
+                send("POST", "/cluster/leader", new TransferRequest(null), NoContent.class);
                 report("transferred the leadership from server " + from);
             }
             case Step.SetMembers(int version, List<Integer> ids) -> {
-                List<Map<String, Object>> members = ids.stream()
-                        .map(id -> Map.<String, Object>of(
-                                "serverId", id, "address", set.podName(id) + "." + name + "-servers:" + PEER_PORT))
+                List<MemberRequest.WithId> members = ids.stream()
+                        .map(id -> new MemberRequest.WithId(
+                                id,
+                                new MemberRequest(
+                                        set.podName(id) + "." + name + "-servers:" + PEER_PORT, null, null, "")))
                         .toList();
-                send("PUT", MEMBERS, Map.of("If-Match", "\"" + version + "\""), Map.of("members", members));
+                send(
+                        "PUT",
+                        MEMBERS,
+                        Map.of("If-Match", "\"" + version + "\""),
+                        new MembersReplaceRequest(members),
+                        NoContent.class);
                 report("set the members to " + ids);
             }
             case Step.Done _, Step.Wait _ -> {}

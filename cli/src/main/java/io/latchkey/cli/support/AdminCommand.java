@@ -59,6 +59,10 @@ public abstract class AdminCommand extends ApiCommand {
         return adminKey.send(client().only(node), "GET", path, Map.of(), null);
     }
 
+    protected final void delete(String path) throws InterruptedException {
+        send("DELETE", path, Map.of(), null, NoContent.class);
+    }
+
     /** Returns the first server's address, for use in suggested commands. */
     protected final String node() {
         return api().nodes().get(0).toString();

@@ -2,6 +2,7 @@ package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCall.Kind;
+import io.latchkey.server.api.access.CallerIdentity;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -79,15 +80,16 @@ final class ApiAuthenticator {
         }
     }
 
-    private JsonNode caller(String token) throws InterruptedException {
+    private CallerIdentity caller(String token) throws InterruptedException {
         try {
-            return with(ClientCredentials.token(token))
-                    .send(new ApiCall("GET", "/access/me", Map.of(), null, Kind.READ, Duration.ZERO));
+            ApiCall call = new ApiCall("GET", "/access/me", Map.of(), null, Kind.READ, Duration.ZERO);
+            return Json.bind(with(ClientCredentials.token(token)).send(call), CallerIdentity.class);
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.UNAVAILABLE) {
                 throw e;
             }
-            return ApiClient.object(); // A proxy that does not forward this request cannot verify the token.
+            // A proxy that does not forward this request cannot verify the token.
+            return new CallerIdentity(false, false, false, null, "NOBODY", List.of());
         }
     }
 

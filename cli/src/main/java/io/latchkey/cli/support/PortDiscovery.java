@@ -1,6 +1,7 @@
 package io.latchkey.cli.support;
 
 import io.latchkey.client.session.ConnectString;
+import io.latchkey.server.api.cluster.PortInfo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -160,10 +161,8 @@ public final class PortDiscovery {
     }
 
     private static int port(ApiOptions api, URI node, boolean tls) throws InterruptedException {
-        int port = api.client(List.of(node))
-                .get("/ports")
-                .path(tls ? "clientTls" : "client")
-                .asInt(-1);
+        PortInfo ports = api.client(List.of(node)).get("/ports", PortInfo.class);
+        int port = tls ? ports.clientTls() : ports.client();
         if (port < 0) {
             throw new CliException("locks require a client port " + (tls ? "with" : "without") + " TLS, but " + node
                     + " has none; set " + (tls ? "client.tlsPort" : "client.port")

@@ -1,8 +1,8 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.protocol.AccessToken;
+import io.latchkey.server.api.access.CallerIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class TokenFile {
 
     interface Verifier {
         /** Returns the response to {@code GET /access/me} with this token. */
-        JsonNode caller(String token) throws InterruptedException;
+        CallerIdentity caller(String token) throws InterruptedException;
     }
 
     /** @throws CliException if the file does not contain a token */
@@ -86,10 +86,10 @@ final class TokenFile {
         nextReadNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
         read(rejected);
         if (!offered.equals(current) && (rejected || System.nanoTime() - nextTryNanos >= 0)) {
-            JsonNode caller = verifier.caller(offered);
-            boolean secured = caller.path("signInRequired").asBoolean();
+            CallerIdentity caller = verifier.caller(offered);
+            boolean secured = caller.signInRequired();
             // A server without users cannot verify a token, so the current one stays in use for as long as it works.
-            if (caller.path("signedIn").asBoolean() || (rejected && !secured)) {
+            if (caller.signedIn() || (rejected && !secured)) {
                 switchTo(offered);
                 return;
             } else if (secured) {
@@ -98,9 +98,7 @@ final class TokenFile {
             nextTryNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
         }
         String fallback = replaced;
-        if (rejected
-                && fallback != null
-                && verifier.caller(fallback).path("signedIn").asBoolean()) {
+        if (rejected && fallback != null && verifier.caller(fallback).signedIn()) {
             switchTo(fallback);
         }
     }

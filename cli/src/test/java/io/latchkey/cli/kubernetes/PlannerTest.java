@@ -2,7 +2,11 @@ package io.latchkey.cli.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.cli.support.Json;
+import io.latchkey.server.api.cluster.MemberList;
+import io.latchkey.server.api.cluster.ServerInfo;
+import io.latchkey.server.api.cluster.ServerInfo.Kind;
+import io.latchkey.server.api.cluster.ServerInfo.State;
+import io.latchkey.server.api.cluster.ServerRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -116,13 +120,20 @@ class PlannerTest {
 
     @Test
     void a_server_that_is_synchronizing_or_has_a_stalled_disk_is_not_healthy() throws Exception {
-        Membership parsed = Membership.parse(Json.parse("""
-                {"version": 7, "changing": false, "members": [
-                  {"serverId": 1, "kind": "VOTER", "role": "LEADING", "state": "up"},
-                  {"serverId": 2, "kind": "VOTER", "role": "FOLLOWING", "state": "synchronizing"},
-                  {"serverId": 3, "kind": "VOTER", "role": "FOLLOWING", "state": "up", "diskHangs": true},
-                  {"serverId": 4, "kind": "NONE", "role": "FOLLOWING", "state": "up"}]}
-                """));
+        Membership parsed = Membership.of(new MemberList(
+                7,
+                "1",
+                false,
+                List.of(
+                        server(1, Kind.VOTER, ServerRole.LEADING, State.UP, false),
+                                server(2, Kind.VOTER, ServerRole.FOLLOWING, State.SYNCHRONIZING, false),
+                        server(3, Kind.VOTER, ServerRole.FOLLOWING, State.UP, true),
+                                server(4, Kind.NONE, ServerRole.FOLLOWING, State.UP, false))));
         assertThat(parsed).isEqualTo(cluster(ONE_TO_THREE, Set.of(1, 4), 1));
+    }
+
+    private static ServerInfo server(int id, Kind kind, ServerRole role, State state, boolean stalled) {
+        return new ServerInfo(
+                id, kind, role, state, null, null, null, new ServerInfo.Disk(false, stalled), false, null);
     }
 }

@@ -32,7 +32,10 @@ import picocli.CommandLine;
 class AdminKeyOptionTest {
     private static final String LOCK = """
             {"locks": [{"path": "/locks/a", "held": 1, "holders": [{"entry": "x", "token": "1", "owner": "o"}]}],
-             "members": [{"serverId": 1, "kind": "VOTER"}, {"serverId": 4, "kind": "VOTER"}, {"serverId": 5, "kind": "NONE"}]}
+             "leader": 1, "epoch": 1, "version": 0, "zxid": "0", "changing": false, "members": [
+              {"serverId": 1, "kind": "VOTER", "role": "LEADING", "state": "up", "signInRequired": false},
+              {"serverId": 4, "kind": "VOTER", "role": "FOLLOWING", "state": "up", "signInRequired": false},
+              {"serverId": 5, "kind": "NONE", "role": "FOLLOWING", "state": "up", "signInRequired": false}]}
             """;
 
     @TempDir

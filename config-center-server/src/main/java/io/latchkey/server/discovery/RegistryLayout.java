@@ -1,6 +1,7 @@
 package io.latchkey.server.discovery;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.discovery.ServiceInstance;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -139,7 +140,8 @@ public enum RegistryLayout {
     }
 
     private static ServiceInstance instance(String address, SortedMap<String, String> metadata, ZNode node) {
-        return new ServiceInstance(abbreviate(address), metadata, node.owner(), node.ctime());
+        String session = node.owner() == 0 ? null : "0x" + Long.toHexString(node.owner());
+        return new ServiceInstance(abbreviate(address), metadata, session, node.ctime());
     }
 
     private static void put(SortedMap<String, String> metadata, String key, @Nullable Object value) {

@@ -1,6 +1,8 @@
 package io.latchkey.server.discovery;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.discovery.Service;
+import io.latchkey.server.api.discovery.ServiceInstance;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Session;
@@ -156,7 +158,9 @@ public final class ServiceScan {
             }
         }
         String name = RegistryLayout.abbreviate(candidate.name());
-        return count == 0 ? null : new Service(name, candidate.layout(), candidate.path(), count, sorted(oldest));
+        return count == 0
+                ? null
+                : new Service(name, candidate.layout().name(), candidate.path(), count, sorted(oldest));
     }
 
     private static List<ServiceInstance> sorted(Collection<ServiceInstance> instances) {

@@ -1,6 +1,12 @@
 package io.latchkey.test;
 
-import io.vertx.core.json.JsonArray;
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.access.RoleRequest;
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenLifetime;
+import io.latchkey.server.api.access.TokenRequest;
+import io.latchkey.server.api.access.UserRequest;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Creates users, tokens and roles through the HTTP API, as a dedicated administrator. Not thread-safe. */
@@ -44,32 +51,34 @@ final class TestUsers {
 
     String addToken(String name, List<String> roles) {
         ensureAdministrator();
-        JsonObject token = new JsonObject().put("name", name).put("roles", new JsonArray(roles));
-        return send("POST", "tokens", token).getString("token");
+        TokenRequest request = new TokenRequest(name, roles, false, false, TokenLifetime.DEFAULT);
+        TokenInfo token =
+                MessageReader.response(new JsonObject(send("POST", "tokens", request)).getMap(), TokenInfo.class);
+        return Objects.requireNonNull(token.secret()).token();
     }
 
     void setRole(String name, List<String> rules) {
         ensureAdministrator();
-        send("PUT", "roles/" + name, new JsonObject().put("rules", new JsonArray(rules)));
+        send("PUT", "roles/" + name, new RoleRequest(rules, null));
     }
 
     /** Creates the administrator, who must be the first user. The clients of the test itself have no credentials. */
     private void ensureAdministrator() {
         if (!begun) {
-            send("PUT", "roles/anonymous", new JsonObject().put("rules", new JsonArray(ALL_DATA)));
+            send("PUT", "roles/anonymous", new RoleRequest(ALL_DATA, null));
             send("PUT", "users/" + ADMINISTRATOR, user(password, List.of("admin")));
             begun = true;
         }
     }
 
-    private static JsonObject user(String password, List<String> roles) {
-        return new JsonObject().put("password", password).put("roles", new JsonArray(roles));
+    private static UserRequest user(String password, List<String> roles) {
+        return new UserRequest(password, roles, null, null, null, null);
     }
 
-    private JsonObject send(String method, String path, JsonObject body) {
+    private String send(String method, String path, Record body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(api + path))
                 .header("Content-Type", "application/json")
-                .method(method, BodyPublishers.ofString(body.encode()));
+                .method(method, BodyPublishers.ofString(JsonEncoder.encode(body).toString()));
         if (begun) {
             byte[] pair = (ADMINISTRATOR + ":" + password).getBytes(StandardCharsets.UTF_8);
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
@@ -86,6 +95,6 @@ final class TestUsers {
         if (answer.statusCode() / 100 != 2) {
             throw new IllegalArgumentException("the server rejected " + path + ": " + answer.body());
         }
-        return new JsonObject(answer.body());
+        return answer.body();
     }
 }

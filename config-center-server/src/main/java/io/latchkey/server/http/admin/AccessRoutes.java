@@ -6,6 +6,14 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.access.AccessExplanation;
+import io.latchkey.server.api.access.RoleInfo;
+import io.latchkey.server.api.access.RoleList;
+import io.latchkey.server.api.access.RoleRequest;
+import io.latchkey.server.api.access.SignOutRequest;
+import io.latchkey.server.api.access.UserInfo;
+import io.latchkey.server.api.access.UserList;
+import io.latchkey.server.api.access.UserRequest;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyAcls;
@@ -36,11 +44,10 @@ import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.security.authz.User;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +56,13 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
     /** Lists what continues after a user has been disabled or deleted. Must not run on an event loop. */
     public interface RolloutLister {
         /** Returns the active rollouts and schedules by user name. */
-        Map<String, JsonArray> activeByUser(DataTree tree, AccessPolicy policy, AuthenticatedCaller caller);
+        Map<String, List<UserInfo.ActiveRollout>> activeByUser(
+                DataTree tree, AccessPolicy policy, AuthenticatedCaller caller);
     }
 
     private static final String USERS = "/api/v1/access/users";
     private static final String ROLES = "/api/v1/access/roles";
-    private static final String SAME_AS = "samePersonAs";
-    private static final Set<String> USER_FIELDS =
-            Set.of("password", "roles", "disabled", "sasl", SAME_AS, BodyFields.VERSION);
+
     /** The parameter that also revokes the application tokens that the user created. */
     private static final String WITH_TOKENS = "withTokens";
 
@@ -100,59 +106,58 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         AccessPolicy policy = loop.policy(tree);
         return activeRollouts(request, tree, earlier).map(active -> {
             LinkedIdentities persons = LinkedIdentities.of(tree, policy);
-            JsonArray users = ApiJson.array(
+            List<UserInfo> users = ApiJson.list(
                     policy.users().stream().filter(user -> name == null || persons.areSame(name, user.name())),
-                    user -> json(user, policy, persons, tree, active));
-            return ApiResponse.ok(new JsonObject().put("users", users));
+                    user -> describe(user, policy, persons, tree, active));
+            return ApiResponse.ok(new UserList(users));
         });
     }
 
     /** @param earlier the policy before the request, because a revoked token no longer shows who created it */
-    private Future<Map<String, JsonArray>> activeRollouts(ApiRequest request, DataTree tree, AccessPolicy earlier) {
+    private Future<Map<String, List<UserInfo.ActiveRollout>>> activeRollouts(
+            ApiRequest request, DataTree tree, AccessPolicy earlier) {
         return request.context()
                 .vertx()
                 .executeBlocking(() -> rollouts.activeByUser(tree, earlier, request.caller()), false);
     }
 
-    private static JsonObject json(
-            User user, AccessPolicy policy, LinkedIdentities persons, DataTree tree, Map<String, JsonArray> rollouts) {
-        JsonArray tokens = ApiJson.array(
-                policy.tokensCreatedBy(user.name()),
-                token -> new JsonObject().put("id", token.id()).put("name", token.name()));
+    private static UserInfo describe(
+            User user,
+            AccessPolicy policy,
+            LinkedIdentities persons,
+            DataTree tree,
+            Map<String, List<UserInfo.ActiveRollout>> rollouts) {
         ProviderAccount account = user.account();
-        return new JsonObject()
-                .put("name", user.name())
-                .put("roles", new JsonArray(user.roles()))
-                .put("disabled", user.disabled())
-                .put("hasPassword", user.password() != null)
-                .put("sasl", user.saslSecret() != null)
-                .put("provider", account == null ? null : account.issuer())
-                .put("tokens", tokens)
-                .put("rollouts", rollouts.getOrDefault(user.name(), new JsonArray()))
-                .put(SAME_AS, persons.explicitLink(user.name()))
-                .put("samePerson", linkedNames(persons, user.name()))
-                .put(BodyFields.VERSION, AccessStore.versionOfUser(tree, user.name()));
-    }
-
-    /** Returns the other user names of the same person. */
-    private static JsonArray linkedNames(LinkedIdentities persons, String user) {
-        return new JsonArray(
-                persons.names(user).stream().filter(name -> !name.equals(user)).toList());
+        return new UserInfo(
+                user.name(),
+                user.roles(),
+                user.disabled(),
+                user.password() != null,
+                user.saslSecret() != null,
+                account == null ? null : account.issuer(),
+                ApiJson.list(
+                        policy.tokensCreatedBy(user.name()),
+                        token -> new UserInfo.CreatedToken(token.id(), token.name())),
+                rollouts.getOrDefault(user.name(), List.of()),
+                persons.explicitLink(user.name()),
+                persons.names(user.name()).stream()
+                        .filter(name -> !name.equals(user.name()))
+                        .toList(),
+                AccessStore.versionOfUser(tree, user.name()));
     }
 
     /** Creates a user, or updates the fields present in the body. */
     private void putUser(ApiRequest request) {
         String name = name(request, "user");
-        JsonObject body = request.json(USER_FIELDS);
-        String password = body.containsKey("password") ? BodyFields.text(body, "password") : null;
+        UserRequest body = request.body(UserRequest.class);
+        String password = body.password();
         if (password != null && !PasswordHash.isValidPassword(password)) {
             throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
-        List<String> roles = body.containsKey("roles") ? BodyFields.texts(body, "roles") : null;
-        Boolean disabled = body.containsKey("disabled") ? BodyFields.isTrue(body, "disabled") : null;
-        String samePerson = body.containsKey(SAME_AS) ? samePerson(body) : null;
-        boolean sasl = BodyFields.isTrue(body, "sasl");
-        if (sasl && password == null) {
+        Optional<String> samePerson = body.samePersonAs();
+        if (samePerson != null && samePerson.filter(String::isEmpty).isPresent()) {
+            throw ProblemException.badRequest("\"samePersonAs\" must be a user name or null");
+        } else if (Boolean.TRUE.equals(body.sasl()) && password == null) {
             throw ProblemException.badRequest("\"sasl\": true requires a new \"password\"");
         }
         loop.requireServing();
@@ -161,21 +166,22 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
                 ? Future.succeededFuture()
                 : loop.passwords().hashPassword(password).map(hashed -> hashed);
         boolean withTokens = request.isTrue(WITH_TOKENS);
-        int seen = BodyFields.expectedVersion(body);
+        int seen = Objects.requireNonNullElse(body.version(), -1);
         AccessPolicy earlier = loop.policy(loop.latest());
         request.respond(hash.compose(hashed -> loop.changeAccess(request, change -> {
                     change.requireUserVersion(name, seen);
                     User before = change.policy().user(name);
                     User there = before == null ? new User(name, null, null, List.of(), false) : before;
                     User now = there.with(
-                            roles != null ? roles : there.roles(), disabled != null ? disabled : there.disabled());
+                            Objects.requireNonNullElse(body.roles(), there.roles()),
+                            Objects.requireNonNullElse(body.disabled(), there.disabled()));
                     PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), now.roles());
                     requireNotOidcUser(there, hashed != null || !now.roles().equals(there.roles()));
-                    boolean usesSasl = body.containsKey("sasl") ? sasl : there.saslSecret() != null;
+                    boolean usesSasl = Objects.requireNonNullElse(body.sasl(), there.saslSecret() != null);
                     String secret = usesSasl && password != null ? SaslDigest.secret(name, password) : null;
                     change.put(hashed == null ? now : now.withPassword(hashed, secret));
                     if (samePerson != null) {
-                        change.linkUsers(name, samePerson, caller.identity());
+                        change.linkUsers(name, samePerson.orElse(""), caller.identity());
                     }
                     if (withTokens) {
                         change.removeTokensOf(name);
@@ -184,13 +190,8 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
                 .compose(tree -> activeRollouts(request, tree, earlier).map(active -> {
                     AccessPolicy policy = loop.policy(tree);
                     User now = Objects.requireNonNull(policy.user(name));
-                    return ApiResponse.ok(json(now, policy, LinkedIdentities.of(tree, policy), tree, active));
+                    return ApiResponse.ok(describe(now, policy, LinkedIdentities.of(tree, policy), tree, active));
                 })));
-    }
-
-    /** Returns another user's name, the user's own name, or an empty string. */
-    private static String samePerson(JsonObject body) {
-        return body.getValue(SAME_AS) == null ? "" : BodyFields.text(body, SAME_AS);
     }
 
     /** Rejects an attempt to create a user whose name already belongs to an SSO user, which the caller may not know. */
@@ -221,13 +222,12 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
     /** Ends all of a person's sign-ins under all linked names, and optionally revokes the tokens they created. */
     private void signOut(ApiRequest request) {
         String name = name(request, "user");
-        JsonObject body = request.json(Set.of(WITH_TOKENS, "disable"));
-        boolean withTokens = BodyFields.isTrue(body, WITH_TOKENS);
-        boolean disable = BodyFields.isTrue(body, "disable");
-        boolean undecided = disable && body.getValue(WITH_TOKENS) == null;
+        SignOutRequest body = request.body(SignOutRequest.class);
+        boolean withTokens = Boolean.TRUE.equals(body.withTokens());
+        boolean undecided = body.disable() && body.withTokens() == null;
         AccessPolicy earlier = loop.policy(loop.latest());
         request.respond(loop.changeAccess(request, change -> {
-                    Set<String> names = change.signOut(name, disable);
+                    Set<String> names = change.signOut(name, body.disable());
                     if (withTokens) {
                         names.forEach(change::removeTokensOf);
                     } else if (undecided) {
@@ -249,39 +249,36 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         AuthenticatedCaller caller = request.caller();
         loop.read(request, tree -> {
             AccessPolicy policy = loop.policy(tree);
-            JsonArray roles = ApiJson.array(
+            List<RoleInfo> roles = ApiJson.list(
                     policy.roles().stream().filter(role -> policy.canViewRole(caller.identity(), role)),
-                    role -> json(role, tree));
-            return ApiResponse.ok(new JsonObject().put("roles", roles));
+                    role -> describe(role, tree));
+            return ApiResponse.ok(new RoleList(roles));
         });
     }
 
-    private static JsonObject json(Role role, DataTree tree) {
+    private static RoleInfo describe(Role role, DataTree tree) {
         int version = AccessStore.versionOfRole(tree, role.name());
-        return new JsonObject()
-                .put("name", role.name())
-                .put("builtIn", version == 0 && !role.name().equals(Role.ANONYMOUS))
-                .put(
-                        "rules",
-                        new JsonArray(
-                                role.rules().stream().map(Permission::toString).toList()))
-                .put(BodyFields.VERSION, version);
+        return new RoleInfo(
+                role.name(),
+                version == 0 && !role.name().equals(Role.ANONYMOUS),
+                role.rules().stream().map(Permission::toString).toList(),
+                version);
     }
 
     private void putRole(ApiRequest request) {
         String name = name(request, "role");
-        JsonObject body = request.json(Set.of("rules", BodyFields.VERSION));
-        List<Permission> rules = BodyFields.parseOrReject(() ->
-                BodyFields.texts(body, "rules").stream().map(Permission::parse).toList());
+        RoleRequest body = request.body(RoleRequest.class);
+        List<Permission> rules = BodyFields.parseOrReject(
+                () -> body.rules().stream().map(Permission::parse).toList());
         AuthenticatedCaller caller = request.caller();
         Role role = new Role(name, rules);
-        int seen = BodyFields.expectedVersion(body);
+        int seen = Objects.requireNonNullElse(body.version(), -1);
         request.respond(loop.changeAccess(request, change -> {
                     change.requireRoleVersion(name, seen);
                     PrivilegeEscalationGuard.requireRules(caller, change.policy(), role);
                     change.put(role);
                 })
-                .map(tree -> ApiResponse.ok(json(role, tree))));
+                .map(tree -> ApiResponse.ok(describe(role, tree))));
     }
 
     private void removeRole(ApiRequest request) {
@@ -322,13 +319,13 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
                     some = readable > 0;
                 }
             }
-            return ApiResponse.ok(new JsonObject()
-                    .put("who", requested.toString())
-                    .put("verb", verb.externalName())
-                    .put("target", target.toString())
-                    .put("allowed", decision.allowed())
-                    .put("some", some)
-                    .put("because", decision.reason()));
+            return ApiResponse.ok(new AccessExplanation(
+                    requested.toString(),
+                    verb.externalName(),
+                    target.toString(),
+                    decision.allowed(),
+                    some,
+                    decision.reason()));
         });
     }
 

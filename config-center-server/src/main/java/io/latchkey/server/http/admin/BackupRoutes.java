@@ -2,6 +2,7 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.cluster.EmptyRequest;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.backup.Backup;
 import io.latchkey.server.http.support.ApiJson;
@@ -33,7 +34,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -131,7 +131,7 @@ public record BackupRoutes(HttpLoopContext loop) {
     }
 
     private void confirm(ApiRequest request) {
-        request.json(Set.of());
+        request.body(EmptyRequest.class);
         loop.requireServing();
         request.respond(loop.submit(Backup.completionMarker(loop.view().tree())).map(done -> ApiResponse.noContent()));
     }

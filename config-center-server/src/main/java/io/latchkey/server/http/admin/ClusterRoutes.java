@@ -4,6 +4,10 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.cluster.ClusterInfo;
+import io.latchkey.server.api.cluster.PortInfo;
+import io.latchkey.server.api.cluster.SessionInfo;
+import io.latchkey.server.api.cluster.SessionList;
 import io.latchkey.server.common.Cursor;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.http.support.ApiJson;
@@ -13,7 +17,7 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpUsage;
-import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LockInspector;
@@ -25,6 +29,7 @@ import io.latchkey.server.monitoring.PresenceEntry;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.zk.stats.ClientConnection;
+import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
@@ -32,8 +37,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -71,9 +75,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
     private void ports(ApiRequest request) {
         Map<String, String> settings =
                 loop.dependencies().report().apply(loop.view()).settings();
-        request.respond(ApiResponse.ok(new JsonObject()
-                .put("client", Integer.valueOf(settings.getOrDefault("clientPort", "-1")))
-                .put("clientTls", Integer.valueOf(settings.getOrDefault("secureClientPort", "-1")))));
+        request.respond(ApiResponse.ok(new PortInfo(
+                Integer.parseInt(settings.getOrDefault("clientPort", "-1")),
+                Integer.parseInt(settings.getOrDefault("secureClientPort", "-1")))));
     }
 
     /** Responds even when the server is not serving clients, which is when operators need the status. */
@@ -83,59 +87,55 @@ public record ClusterRoutes(HttpLoopContext loop) {
         EngineStatus status = loop.engine().status();
         ServerState state = status.state();
         ClusterWarnings warnings = new ClusterWarnings(loop, status, request.caller());
-        JsonObject json = new JsonObject()
-                .put("serving", state.serving() && loop.view().state().serving())
-                .put("serverId", state.serverId())
-                .put("role", state.role().name())
-                .put("leader", state.leader())
-                .put("epoch", state.epoch())
-                .put("lastZxid", ApiJson.zxid(status.lastZxid()))
-                .put("committedZxid", ApiJson.zxid(status.committedZxid()))
-                .put("lastSnapshotZxid", ApiJson.zxid(status.lastSnapshotZxid()))
-                .put("journalBytes", status.journalBytes())
-                .put("diskFreeBytes", status.disk().freeBytes())
-                .put("readOnly", status.disk().low())
-                .put("diskHangs", status.disk().hangs())
-                .put("pending", status.pending())
-                .put("divergences", status.past().divergences())
-                .put("lastDivergence", status.past().lastDivergence())
-                .put("attention", warnings.messages())
-                .put("warnings", warnings.json())
-                .put("sessions", tree.sessions().size())
-                .put("nodes", tree.nodeCount())
-                .put("dataBytes", tree.dataBytes())
-                .put("room", capacity(tree))
-                .put(
-                        "featureLevel",
-                        cluster.status().features().level(cluster.membership().of(tree)))
-                .put("supportedFeatureLevel", cluster.status().features().supported())
-                .put("membersVersion", cluster.membership().version(tree))
-                .put("servers", ServerList.of(status, cluster.membership().of(tree), cluster.status()));
-        request.respond(ApiResponse.ok(json));
+        QuorumConfig members = cluster.membership().of(tree);
+        request.respond(ApiResponse.ok(new ClusterInfo(
+                state.serving() && loop.view().state().serving(),
+                state.serverId(),
+                ServerList.role(state.role()),
+                state.leader(),
+                state.epoch(),
+                ApiJson.zxid(status.lastZxid()),
+                ApiJson.zxid(status.committedZxid()),
+                ApiJson.zxid(status.lastSnapshotZxid()),
+                status.journalBytes(),
+                status.disk().freeBytes(),
+                status.disk().low(),
+                status.disk().hangs(),
+                status.pending(),
+                status.past().divergences(),
+                status.past().lastDivergence(),
+                warnings.messages(),
+                warnings.withKinds(),
+                tree.sessions().size(),
+                tree.nodeCount(),
+                tree.dataBytes(),
+                capacity(tree),
+                cluster.status().features().level(members),
+                cluster.status().features().supported(),
+                cluster.membership().version(tree),
+                ServerList.of(status, members, cluster.status()))));
     }
 
     /** Returns the remaining capacity of this server's heap. */
-    private JsonObject capacity(DataTree tree) {
+    private ClusterInfo.Capacity capacity(DataTree tree) {
         ClusterCapacity capacity = loop.cluster().status().capacity();
         HttpUsage http = loop.dependencies().usage();
-        Map<String, Object> shares =
+        Map<String, Long> shares =
                 new LinkedHashMap<>(Map.of("data", capacity.budget().data()));
         capacity.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
-        return new JsonObject()
-                .put("heapBytes", capacity.budget().heapBytes())
-                .put("dataBytes", tree.memoryBytes())
-                .put(
-                        "dataBytesMax",
-                        capacity.bytesMax(loop.cluster().membership().of(tree)))
-                .put("clients", loop.dependencies().clients().get().size())
-                .put("clientsMax", capacity.budget().clients())
-                .put("httpConnections", http.connections())
-                .put("httpConnectionsMax", loop.config().limits().connectionsMax())
-                .put("httpWaiting", http.waiting())
-                .put("httpWaitingMax", loop.config().limits().streamsMax())
-                .put("watchBytes", capacity.ledger().watches.used())
-                .put("watchBytesMax", capacity.ledger().watches.limit())
-                .put("shares", new JsonObject(shares));
+        return new ClusterInfo.Capacity(
+                capacity.budget().heapBytes(),
+                tree.memoryBytes(),
+                capacity.bytesMax(loop.cluster().membership().of(tree)),
+                loop.dependencies().clients().get().size(),
+                capacity.budget().clients(),
+                http.connections(),
+                loop.config().limits().connectionsMax(),
+                http.waiting(),
+                loop.config().limits().streamsMax(),
+                capacity.ledger().watches.used(),
+                capacity.ledger().watches.limit(),
+                shares);
     }
 
     private void listSessions(ApiRequest request) {
@@ -152,15 +152,16 @@ public record ClusterRoutes(HttpLoopContext loop) {
             Stream<Session> rest = tree.sessions().stream()
                     .filter(session -> position.apply(session).follows(after))
                     .sorted(Comparator.comparingLong(Session::id));
-            JsonObject page = JsonPage.of("sessions", rest, limit, position, session -> {
+            Page<SessionInfo> page = Page.of(rest, limit, position, session -> {
                 List<ConfigSubscriber> feeds = following.getOrDefault(session.id(), List.of());
                 return session(request.caller(), tree, session, connected.get(session.id()), feeds);
             });
-            return ApiResponse.ok(page.put("total", tree.sessions().size()));
+            return ApiResponse.ok(new SessionList(
+                    page.elements(), page.next(), tree.sessions().size()));
         });
     }
 
-    private JsonObject session(
+    private SessionInfo session(
             AuthenticatedCaller caller,
             DataTree tree,
             Session session,
@@ -171,9 +172,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 : new LocatedPresence(
                         loop.view().state().serverId(), new PresenceEntry(connection.address(), connection.user()));
         Collection<String> ephemerals = SessionBinding.clientEphemerals(tree, session.id());
-        JsonArray paths = new JsonArray();
-        JsonArray holds = new JsonArray();
-        JsonArray waits = new JsonArray();
+        List<String> paths = new ArrayList<>();
+        List<SessionInfo.Lock> holds = new ArrayList<>();
+        List<SessionInfo.Lock> waits = new ArrayList<>();
         String owner = loop.locks().ownerOf(session.id());
         for (String path : ephemerals) {
             if (Math.max(paths.size(), holds.size() + waits.size()) >= EACH_MAX || !caller.canRead(path)) {
@@ -186,34 +187,31 @@ public record ClusterRoutes(HttpLoopContext loop) {
             ZNode node = tree.node(path);
             LockInspector.Standing lock = node == null ? null : LockInspector.standing(tree, path, node);
             if (node != null && lock != null) {
-                (lock.held() ? holds : waits)
-                        .add(new JsonObject().put("path", lock.path()).put("name", LockInspector.name(lock.path())));
+                (lock.held() ? holds : waits).add(new SessionInfo.Lock(lock.path(), LockInspector.name(lock.path())));
                 owner = LockInspector.entry(ZPath.name(path), node).owner();
             }
         }
-        JsonArray reads = new JsonArray();
-        feeds.stream()
+        List<String> reads = feeds.stream()
                 .map(each -> each.namespace() + "/" + each.prefix())
                 .filter(name -> caller.canRead("/config/" + name.replaceAll("/$", "")))
                 .sorted()
                 .limit(EACH_MAX)
-                .forEach(reads::add);
-        return new JsonObject()
-                .put("id", ApiJson.session(session.id()))
-                .put("timeoutMs", session.timeoutMs())
-                .put("address", connection == null ? null : connection.address())
-                .put("user", credential(caller, tree, session, connection))
-                .put("connection", place == null ? null : json(place))
-                .put("renewal", json(loop.cluster().renewals().latest(session.id())))
-                .put(
-                        "application",
-                        feeds.isEmpty() ? applicationOf(owner) : feeds.get(0).application())
-                .put("owner", owner)
-                .put("holds", holds)
-                .put("waits", waits)
-                .put("reads", reads)
-                .put("ephemeralCount", ephemerals.size())
-                .put("ephemerals", paths);
+                .toList();
+        LeaseRenewals.Renewal renewal = loop.cluster().renewals().latest(session.id());
+        return new SessionInfo(
+                ApiJson.session(session.id()),
+                session.timeoutMs(),
+                connection == null ? null : connection.address(),
+                credential(caller, tree, session, connection),
+                place == null ? null : describe(place),
+                renewal == null ? null : new SessionInfo.Renewal(renewal.address(), renewal.timeMs()),
+                feeds.isEmpty() ? applicationOf(owner) : feeds.get(0).application(),
+                owner,
+                holds,
+                waits,
+                reads,
+                ephemerals.size(),
+                paths);
     }
 
     /** Clients name a lock holder {@code APPLICATION@INSTANCE}, or {@code PID@HOST} if they have no application. */
@@ -232,18 +230,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
         return binding == null ? null : binding.credentials().get(0).identity().id();
     }
 
-    private static @Nullable JsonObject json(LeaseRenewals.@Nullable Renewal renewal) {
-        return renewal == null
-                ? null
-                : new JsonObject().put("address", renewal.address()).put("timeMs", renewal.timeMs());
-    }
-
-    private static JsonObject json(LocatedPresence place) {
+    private static SessionInfo.Connection describe(LocatedPresence place) {
         String user = place.present().editor();
-        return new JsonObject()
-                .put("server", place.server())
-                .put("address", place.present().where())
-                .put("user", user.isEmpty() ? null : user);
+        return new SessionInfo.Connection(place.server(), place.present().where(), user.isEmpty() ? null : user);
     }
 
     private void endSession(ApiRequest request) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.admin;
 
+import io.latchkey.server.api.cluster.ClusterInfo;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.server.http.support.ApiJson;
@@ -13,8 +14,6 @@ import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.webhook.WebhookHealth;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ final class ClusterWarnings {
     ClusterWarnings(HttpLoopContext loop, EngineStatus status, AuthenticatedCaller caller) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
-        add(loop.engine().isQuorumLost() ? "quorum-lost" : "replication", status.waitsFor());
+        add(loop.engine().isQuorumLost() ? ClusterInfo.QUORUM_LOST : "replication", status.waitsFor());
         add("replication", loop.engine().dataConflict());
         add("other", status.trouble());
         if (status.disk().low()) {
@@ -65,14 +64,12 @@ final class ClusterWarnings {
                 .forEach((message, kind) -> add(kind.equals(ActiveAlerts.ROLLOUT) ? "rollout" : "other", message));
     }
 
-    JsonArray messages() {
-        return new JsonArray(List.copyOf(kinds.keySet()));
+    List<String> messages() {
+        return List.copyOf(kinds.keySet());
     }
 
-    JsonArray json() {
-        return ApiJson.array(
-                kinds.entrySet().stream(),
-                each -> new JsonObject().put("kind", each.getValue()).put("message", each.getKey()));
+    List<ClusterInfo.Warning> withKinds() {
+        return ApiJson.list(kinds.entrySet(), each -> new ClusterInfo.Warning(each.getValue(), each.getKey()));
     }
 
     private void add(String kind, @Nullable String message) {

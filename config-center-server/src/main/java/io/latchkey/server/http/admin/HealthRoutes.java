@@ -2,6 +2,8 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.cluster.Liveness;
+import io.latchkey.server.api.cluster.Readiness;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;
@@ -11,7 +13,6 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 
@@ -28,25 +29,27 @@ public record HealthRoutes(HttpLoopContext loop) {
     }
 
     private void live(ApiRequest request) {
-        request.respond(ApiResponse.ok(new JsonObject().put("live", true)));
+        request.respond(ApiResponse.ok(new Liveness(true)));
     }
 
     private void ready(ApiRequest request) {
         loop.latest();
         ServerState state = loop.view().state();
-        JsonObject json = new JsonObject().put("ready", state.serving());
+        Readiness.Details details = null;
         if (request.query("verbose") != null && request.caller().isAllowed(Action.READ, Resource.ENSEMBLE)) {
             EngineStatus status = loop.engine().status();
-            json.put("readOnly", status.disk().low())
-                    .put("diskFreeBytes", status.disk().freeBytes())
-                    .put("diskHangs", status.disk().hangs())
-                    .put("serverId", state.serverId())
-                    .put("role", state.role().name())
-                    .put("phase", state.phase().name())
-                    .put("leader", state.leader())
-                    .put("lastDivergence", status.past().lastDivergence())
-                    .put("attention", new ClusterWarnings(loop, status, request.caller()).messages());
+            details = new Readiness.Details(
+                    status.disk().low(),
+                    status.disk().freeBytes(),
+                    status.disk().hangs(),
+                    state.serverId(),
+                    ServerList.role(state.role()),
+                    state.phase().name(),
+                    state.leader(),
+                    status.past().lastDivergence(),
+                    new ClusterWarnings(loop, status, request.caller()).messages());
         }
-        request.respond(new ApiResponse(state.serving() ? 200 : 503, Map.of(), json));
+        request.respond(
+                new ApiResponse(state.serving() ? 200 : 503, Map.of(), new Readiness(state.serving(), details)));
     }
 }

@@ -4,11 +4,14 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.api.access.CallerIdentity;
+import io.latchkey.server.api.access.PasswordRequest;
+import io.latchkey.server.api.access.SignInRequest;
+import io.latchkey.server.api.access.SignInResponse;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpAuthenticator;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -27,17 +30,13 @@ import io.latchkey.server.security.authz.User;
 import io.vertx.core.Future;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Endpoints for browser sign-in, sign-out and the current identity. */
 public final class LoginRoutes {
     private static final String ACCESS = "/api/v1/access";
-    private static final Set<String> SIGN_IN_FIELDS = Set.of("user", "password");
-    private static final Set<String> PASSWORD_FIELDS = Set.of("old", "new");
+
     /** The session lifetime, about one working day. */
     static final long SESSION_MS = TimeUnit.HOURS.toMillis(12);
 
@@ -60,21 +59,19 @@ public final class LoginRoutes {
 
     private void me(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        JsonArray roles = ApiJson.array(caller.policy().rolesOf(caller.identity()), Role::name);
         boolean known = caller.isAuthenticated();
-        request.respond(ApiResponse.ok(new JsonObject()
-                .put("signInRequired", !caller.policy().isOpen())
-                .put("provider", loop.dependencies().provider() != null)
-                .put("signedIn", known)
-                .put("name", known ? caller.identity().toString() : null)
-                .put("kind", caller.identity().kind().name())
-                .put("roles", roles)));
+        request.respond(ApiResponse.ok(new CallerIdentity(
+                !caller.policy().isOpen(),
+                loop.dependencies().provider() != null,
+                known,
+                known ? caller.identity().toString() : null,
+                caller.identity().kind().name(),
+                ApiJson.list(caller.policy().rolesOf(caller.identity()), Role::name))));
     }
 
     private void signIn(ApiRequest request) {
-        JsonObject body = request.json(SIGN_IN_FIELDS);
-        String name = BodyFields.text(body, "user");
-        String password = BodyFields.text(body, "password");
+        SignInRequest body = request.body(SignInRequest.class);
+        String name = body.user();
         loop.requireServing();
         if (loop.policy(loop.latest()).isOpen()) {
             throw ProblemException.conflict(
@@ -84,7 +81,7 @@ public final class LoginRoutes {
         String address = request.caller().address();
         String secret = TokenFormat.generateSecret(loop.passwords().random());
         request.respond(credentials
-                .password(name, password, address)
+                .password(name, body.password(), address)
                 .compose(authentication -> loop.accessWriter()
                         .perform(request.caller().attribution().withIdentity(name), change -> {
                             change.requireValidCredential(authentication);
@@ -96,7 +93,7 @@ public final class LoginRoutes {
                         }))
                 .map(tree -> {
                     request.context().response().addCookie(cookie(loop, request, secret, SESSION_MS));
-                    return ApiResponse.ok(new JsonObject().put("name", name));
+                    return ApiResponse.ok(new SignInResponse(name));
                 }));
     }
 
@@ -147,16 +144,15 @@ public final class LoginRoutes {
         if (caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("only a signed-in user can change a password");
         }
-        JsonObject body = request.json(PASSWORD_FIELDS);
-        String old = BodyFields.text(body, "old");
-        String fresh = BodyFields.text(body, "new");
+        PasswordRequest body = request.body(PasswordRequest.class);
+        String fresh = body.fresh();
         if (!PasswordHash.isValidPassword(fresh)) {
             throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
         loop.requireServing();
         String name = caller.identity().name();
         request.respond(credentials
-                .password(name, old, caller.address())
+                .password(name, body.old(), caller.address())
                 .recover(LoginRoutes::wrongOldPassword)
                 .compose(authentication ->
                         loop.passwords().hashPassword(fresh).map(hash -> new PasswordChange(authentication, hash)))

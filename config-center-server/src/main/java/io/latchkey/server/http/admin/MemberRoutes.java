@@ -4,6 +4,12 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.api.cluster.LeaderInfo;
+import io.latchkey.server.api.cluster.MemberList;
+import io.latchkey.server.api.cluster.MemberRequest;
+import io.latchkey.server.api.cluster.MembersChangeRequest;
+import io.latchkey.server.api.cluster.MembersReplaceRequest;
+import io.latchkey.server.api.cluster.TransferRequest;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -30,24 +36,20 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints that show and change the cluster's membership and leader. */
 public record MemberRoutes(HttpLoopContext loop) {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final String MEMBER = MEMBERS + "/{serverId}";
     private static final String LEADER = "/api/v1/cluster/leader";
-
-    private static final Set<String> MEMBER_FIELDS = Set.of("address", "kind", "weight", "clients");
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -72,22 +74,19 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     private ApiResponse members(DataTree tree) {
         QuorumConfig config = loop.cluster().membership().of(tree);
-        JsonObject json = new JsonObject()
-                .put("version", loop.cluster().membership().version(tree))
-                .put("zxid", ApiJson.zxid(loop.cluster().membership().zxid(tree)))
-                .put("changing", config.isJoint())
-                .put(
-                        "members",
-                        ServerList.of(
-                                loop.engine().status(), config, loop.cluster().status()));
-        return new ApiResponse(
-                200, Map.of("ETag", EntityTag.of(loop.cluster().membership().version(tree))), json);
+        int version = loop.cluster().membership().version(tree);
+        MemberList members = new MemberList(
+                version,
+                ApiJson.zxid(loop.cluster().membership().zxid(tree)),
+                config.isJoint(),
+                ServerList.of(loop.engine().status(), config, loop.cluster().status()));
+        return new ApiResponse(200, Map.of("ETag", EntityTag.of(version)), members);
     }
 
     private void addAndRemove(ApiRequest request) {
-        JsonObject body = request.json(Set.of("add", "remove"));
-        Map<Integer, MemberSpec> joining = servers(body, "add");
-        Set<Integer> leaving = ids(body, "remove");
+        MembersChangeRequest body = request.body(MembersChangeRequest.class);
+        Map<Integer, MemberSpec> joining = servers(body.add());
+        Set<Integer> leaving = new TreeSet<>(body.remove());
         if (joining.isEmpty() && leaving.isEmpty()) {
             throw ProblemException.badRequest("the body must contain servers in \"add\" or server IDs in \"remove\"");
         }
@@ -95,7 +94,8 @@ public record MemberRoutes(HttpLoopContext loop) {
     }
 
     private void replaceAll(ApiRequest request) {
-        Map<Integer, MemberSpec> members = servers(request.json(Set.of("members")), "members");
+        Map<Integer, MemberSpec> members =
+                servers(request.body(MembersReplaceRequest.class).members());
         if (members.isEmpty()) {
             throw ProblemException.badRequest("\"members\" must list every server of the new configuration");
         }
@@ -104,7 +104,7 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     private void put(ApiRequest request) {
         int id = request.serverId();
-        MemberSpec entry = entry(request.json());
+        MemberSpec entry = entry(request.body(MemberRequest.class));
         change(request, now -> MembershipChange.incremental(now, Map.of(id, entry), Set.of()));
     }
 
@@ -200,7 +200,8 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     /** Responds once another server leads and this one is serving under it. */
     private void transfer(ApiRequest request) {
-        int successor = successor(request.json());
+        int successor =
+                Objects.requireNonNullElse(request.body(TransferRequest.class).serverId(), 0);
         loop.requireServing();
         int before = loop.view().state().leader();
         if (successor == before) {
@@ -246,92 +247,31 @@ public record MemberRoutes(HttpLoopContext loop) {
 
     private ApiResponse leader() {
         ServerState state = loop.view().state();
-        return ApiResponse.ok(new JsonObject().put("leader", state.leader()).put("epoch", state.epoch()));
+        return ApiResponse.ok(new LeaderInfo(state.leader(), state.epoch()));
     }
 
-    /** Returns an empty map if the field is absent. */
-    private static Map<Integer, MemberSpec> servers(JsonObject json, String field) {
+    private static Map<Integer, MemberSpec> servers(List<MemberRequest.WithId> requested) {
         Map<Integer, MemberSpec> servers = new TreeMap<>();
-        for (Object item : array(json, field)) {
-            if (!(item instanceof JsonObject server)) {
-                throw ProblemException.badRequest(
-                        "\"" + field + "\" must contain objects such as {\"serverId\": 4, \"address\": \"host:2888\"}");
-            }
-            int id = id(server.getValue("serverId"), "serverId");
-            JsonObject rest = server.copy();
-            rest.remove("serverId");
-            if (servers.put(id, entry(rest)) != null) {
-                throw ProblemException.badRequest("duplicate server ID " + id);
+        for (MemberRequest.WithId server : requested) {
+            if (servers.put(server.serverId(), entry(server.member())) != null) {
+                throw ProblemException.badRequest("duplicate server ID " + server.serverId());
             }
         }
         return servers;
     }
 
-    /** Returns an empty set if the field is absent. */
-    private static Set<Integer> ids(JsonObject json, String field) {
-        Set<Integer> ids = new TreeSet<>();
-        for (Object id : array(json, field)) {
-            ids.add(id(id, "each ID in \"" + field + "\""));
-        }
-        return ids;
-    }
-
-    private static JsonArray array(JsonObject json, String field) {
-        if (json.getValue(field) == null) {
-            return new JsonArray();
-        } else if (json.getValue(field) instanceof JsonArray array) {
-            return array;
-        }
-        throw ProblemException.badRequest("\"" + field + "\" must be an array");
-    }
-
-    /** Parses one server, without its ID. */
-    private static MemberSpec entry(JsonObject json) {
-        BodyFields.checkFields(json, MEMBER_FIELDS);
-        boolean observer = observer(json.getValue("kind"));
-        Object weight = json.getValue("weight", observer ? 0 : 1);
-        if (!(json.getValue("address") instanceof String address)) {
-            throw ProblemException.badRequest(
-                    "\"address\" must be the host:port on which the server accepts peer connections");
-        }
-        if (!(json.getValue("clients", "") instanceof String clients)) {
-            throw ProblemException.badRequest("\"clients\" must be [host:]port");
-        }
-        if (!(weight instanceof Integer number)) {
-            throw ProblemException.badRequest("\"weight\" must be an integer");
-        }
+    private static MemberSpec entry(MemberRequest member) {
+        boolean observer = member.kind() == MemberRequest.Kind.OBSERVER;
         try {
-            MemberAddress place = MemberAddress.parse(address);
+            MemberAddress place = MemberAddress.parse(member.address());
             return new MemberSpec(
-                    clients.isEmpty() ? place : new MemberAddress(place.peers(), place.electionPort(), clients),
+                    member.clients().isEmpty()
+                            ? place
+                            : new MemberAddress(place.peers(), place.electionPort(), member.clients()),
                     observer,
-                    number);
+                    Objects.requireNonNullElse(member.weight(), observer ? 0 : 1));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("\"" + address + "\": " + e.getMessage());
+            throw ProblemException.badRequest("\"" + member.address() + "\": " + e.getMessage());
         }
-    }
-
-    private static boolean observer(@Nullable Object kind) {
-        if (kind == null || kind.equals(Member.MemberType.VOTER.name())) {
-            return false;
-        }
-        if (kind.equals(Member.MemberType.OBSERVER.name())) {
-            return true;
-        }
-        throw ProblemException.badRequest("\"kind\" must be VOTER or OBSERVER");
-    }
-
-    /** Returns the requested leader from {@code serverId}, or 0 to let the current leader choose. */
-    private static int successor(JsonObject json) {
-        BodyFields.checkFields(json, Set.of("serverId"));
-        Object id = json.getValue("serverId");
-        return id == null ? 0 : id(id, "serverId");
-    }
-
-    private static int id(@Nullable Object id, String what) {
-        if (id instanceof Integer number && number >= 1 && number <= Member.ID_MAX) {
-            return number;
-        }
-        throw ProblemException.badRequest(what + " must be a number from 1 to " + Member.ID_MAX);
     }
 }

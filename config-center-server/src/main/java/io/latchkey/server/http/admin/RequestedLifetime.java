@@ -1,13 +1,12 @@
 package io.latchkey.server.http.admin;
 
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.api.access.TokenLifetime;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.PreviousSecret;
 import io.latchkey.server.security.authz.Token;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
@@ -18,8 +17,6 @@ import java.util.concurrent.TimeUnit;
  * @param ms 0 if unspecified, or {@link #ENDLESS} for a non-expiring token
  */
 record RequestedLifetime(long ms) {
-    static final String FIELD = "expiresInMs";
-    static final String NEVER = "neverExpires";
 
     private static final long ENDLESS = Long.MAX_VALUE;
     static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLifetimePolicy.DAYS_MAX);
@@ -33,14 +30,14 @@ record RequestedLifetime(long ms) {
      *     same lifetime from every server
      * @throws ProblemException if this server does not allow such a lifetime
      */
-    static RequestedLifetime fromRequest(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
-        long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
-        boolean never = BodyFields.isTrue(body, NEVER);
+    static RequestedLifetime fromRequest(TokenLifetime body, TokenLifetimePolicy lives, boolean personal) {
+        long ms = body.expiresInMs();
+        boolean never = body.neverExpires();
         if (ms < 0 || ms > MAX_MS) {
-            throw ProblemException.badRequest("\"" + FIELD + "\" must be a duration of at most " + MAX_MS
+            throw ProblemException.badRequest("\"expiresInMs\" must be a duration of at most " + MAX_MS
                     + " ms; omit it to use the default lifetime");
         } else if (never && ms != 0) {
-            throw ProblemException.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
+            throw ProblemException.badRequest("\"expiresInMs\" and \"neverExpires\" are mutually exclusive");
         }
         long wishedMs = never ? ENDLESS : ms;
         if (personal || wishedMs <= lives.maxLifetimeMs()) {

@@ -1,5 +1,8 @@
 package io.latchkey.server.http.admin;
 
+import io.latchkey.server.api.cluster.ServerInfo;
+import io.latchkey.server.api.cluster.ServerInfo.State;
+import io.latchkey.server.api.cluster.ServerRole;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.monitoring.ClusterStatus;
@@ -11,9 +14,10 @@ import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.LearnerStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,59 +27,73 @@ import org.jspecify.annotations.Nullable;
  * what each reports about itself.
  */
 final class ServerList {
-    private static final String UP = "up";
-    private static final String SYNCHRONIZING = "synchronizing";
-    private static final String DOWN = "down";
-    private static final String UNKNOWN = "UNKNOWN";
-    private static final String NO_MEMBER = "NONE";
+    /** A server's part in replication. */
+    private record Progress(
+            ServerRole role, State state, @Nullable Long ackedZxid) {}
 
-    private final QuorumConfig config;
-    private final Map<Integer, JsonObject> servers = new TreeMap<>();
-
-    private ServerList(QuorumConfig config) {
-        this.config = config;
-    }
+    private ServerList() {}
 
     /** Lists all members, and non-members that follow the leader and may be about to join. */
-    static JsonArray of(EngineStatus status, QuorumConfig config, ClusterStatus cluster) {
+    static List<ServerInfo> of(EngineStatus status, QuorumConfig config, ClusterStatus cluster) {
         Map<Integer, ServerStatus> statuses = cluster.all();
-        ServerList list = new ServerList(config);
+        Map<Integer, ServerInfo.Disk> disks = new HashMap<>();
+        statuses.forEach((id, peer) -> disks.put(id, new ServerInfo.Disk(peer.readOnly(), peer.diskHangs())));
+        disks.put(
+                status.state().serverId(),
+                new ServerInfo.Disk(status.disk().low(), status.disk().hangs()));
+        Map<Integer, ReplicationLag> lags = cluster.lags(status);
+        List<ServerInfo> servers = new ArrayList<>();
+        progress(status, config, statuses).forEach((id, progress) -> {
+            Member member = config.member(id);
+            ReplicationLag lag = lags == null ? null : lags.getOrDefault(id, ReplicationLag.NONE);
+            servers.add(new ServerInfo(
+                    id,
+                    member == null
+                            ? ServerInfo.Kind.NONE
+                            : ServerInfo.Kind.valueOf(member.kind().name()),
+                    progress.role(),
+                    progress.state(),
+                    progress.ackedZxid() == null ? null : ApiJson.zxid(progress.ackedZxid()),
+                    member == null ? null : member.weight(),
+                    member == null || member.address().isEmpty() ? null : addresses(MemberSpec.of(member)),
+                    disks.get(id),
+                    cluster.requiresSignIn(id),
+                    lag == null ? null : new ServerInfo.Lag(lag.ms() / 1_000, lag.transactions())));
+        });
+        return servers;
+    }
+
+    private static Map<Integer, Progress> progress(
+            EngineStatus status, QuorumConfig config, Map<Integer, ServerStatus> statuses) {
+        Map<Integer, Progress> servers = new TreeMap<>();
         ServerState state = status.state();
-        config.ids().forEach(id -> list.put(id, UNKNOWN, DOWN, null));
+        config.ids().forEach(id -> servers.put(id, new Progress(ServerRole.UNKNOWN, State.DOWN, null)));
         int leader = state.leader() > 0 ? state.leader() : newestLeader(statuses);
         statuses.forEach((id, peer) -> {
             // A peer's status can predate the last election.
             boolean deposed = peer.role() == Role.LEADING && id != leader;
-            list.put(
+            servers.put(
                     id,
-                    deposed ? UNKNOWN : peer.role().name(),
-                    peer.serving() && !deposed ? UP : SYNCHRONIZING,
-                    peer.diskHangs() ? null : peer.committedZxid());
+                    new Progress(
+                            deposed ? ServerRole.UNKNOWN : role(peer.role()),
+                            state(peer.serving() && !deposed),
+                            peer.diskHangs() ? null : peer.committedZxid()));
         });
         for (LearnerStatus learner : status.learners()) {
             int id = learner.serverId();
             if (learner.linked() && statuses.containsKey(id)) {
-                list.put(id, "FOLLOWING", learner.upToDate() ? UP : SYNCHRONIZING, learner.ackedZxid());
+                servers.put(id, new Progress(ServerRole.FOLLOWING, state(learner.upToDate()), learner.ackedZxid()));
             } else if (config.member(id) != null) {
-                list.put(id, UNKNOWN, DOWN, learner.ackedZxid());
+                servers.put(id, new Progress(ServerRole.UNKNOWN, State.DOWN, learner.ackedZxid()));
             }
         }
-        list.put(
+        servers.put(
                 state.serverId(),
-                state.role().name(),
-                state.serving() ? UP : SYNCHRONIZING,
-                status.disk().hangs() ? null : status.lastZxid());
-        statuses.forEach(
-                (id, serverStatus) -> list.addDiskStatus(id, serverStatus.readOnly(), serverStatus.diskHangs()));
-        list.addDiskStatus(state.serverId(), status.disk().low(), status.disk().hangs());
-        list.servers.forEach((id, server) -> server.put("signInRequired", cluster.requiresSignIn(id)));
-        Map<Integer, ReplicationLag> lags = cluster.lags(status);
-        if (lags != null) {
-            list.servers.forEach((id, server) -> addLag(server, lags.getOrDefault(id, ReplicationLag.NONE)));
-        }
-        JsonArray array = new JsonArray();
-        list.servers.values().forEach(array::add);
-        return array;
+                new Progress(
+                        role(state.role()),
+                        state(state.serving()),
+                        status.disk().hangs() ? null : status.lastZxid()));
+        return servers;
     }
 
     /** Returns the peer that claims to lead in the highest epoch, or -1. */
@@ -87,37 +105,16 @@ final class ServerList {
                 .orElse(-1);
     }
 
-    static JsonObject addLag(JsonObject server, ReplicationLag lag) {
-        return server.put("behindSeconds", lag.ms() / 1_000).put("behindTransactions", lag.transactions());
+    static ServerRole role(Role role) {
+        return ServerRole.valueOf(role.name());
     }
 
-    private void addDiskStatus(int id, boolean readOnly, boolean hangs) {
-        JsonObject server = servers.get(id);
-        if (server != null) {
-            server.put("readOnly", readOnly).put("diskHangs", hangs);
-        }
+    private static State state(boolean upToDate) {
+        return upToDate ? State.UP : State.SYNCHRONIZING;
     }
 
-    private void put(int id, String role, String state, @Nullable Long ackedZxid) {
-        Member member = config.member(id);
-        JsonObject json = new JsonObject()
-                .put("serverId", id)
-                .put("kind", member == null ? NO_MEMBER : member.kind().name())
-                .put("role", role)
-                .put("state", state)
-                .put("ackedZxid", ackedZxid == null ? null : ApiJson.zxid(ackedZxid));
-        if (member != null) {
-            json.put("weight", member.weight());
-            if (!member.address().isEmpty()) {
-                MemberSpec entry = MemberSpec.of(member);
-                json.put("address", entry.peers().toString());
-                json.put(
-                        "clients",
-                        entry.address().clients().isEmpty()
-                                ? null
-                                : entry.address().clients());
-            }
-        }
-        servers.put(id, json);
+    private static ServerInfo.Addresses addresses(MemberSpec member) {
+        String clients = member.address().clients();
+        return new ServerInfo.Addresses(member.peers().toString(), clients.isEmpty() ? null : clients);
     }
 }

@@ -1,8 +1,7 @@
 package io.latchkey.server.http.admin;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.discovery.Service;
-import io.latchkey.server.discovery.ServiceInstance;
+import io.latchkey.server.api.discovery.ServiceList;
 import io.latchkey.server.discovery.ServiceScan;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -12,8 +11,6 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonObject;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -42,13 +39,13 @@ public record ServiceRoutes(HttpLoopContext loop) {
         loop.readInBackground(request, tree -> {
             ServiceScan.Result found = new ServiceScan(tree, path -> isReadable(caller.at(tree), path))
                     .list(names, after, limit, instances);
-            JsonObject json = new JsonObject()
-                    .put("total", found.total())
-                    .put("complete", found.complete())
-                    .put("restricted", isRestricted(caller.at(tree), tree))
-                    .put("nowMs", loop.wallClockMs())
-                    .put("services", ApiJson.array(found.services(), service -> json(service)));
-            return ApiResponse.ok(found.next() == null ? json : json.put("next", found.next()));
+            return ApiResponse.ok(new ServiceList(
+                    found.total(),
+                    found.complete(),
+                    isRestricted(caller.at(tree), tree),
+                    loop.wallClockMs(),
+                    ApiJson.list(found.services(), service -> service),
+                    found.next()));
         });
     }
 
@@ -73,22 +70,5 @@ public record ServiceRoutes(HttpLoopContext loop) {
         List<String> words = List.of(query.strip().toLowerCase(Locale.ROOT).split("\\s+", 20));
         return name -> (exact == null || exact.equals(name))
                 && words.stream().allMatch(name.toLowerCase(Locale.ROOT)::contains);
-    }
-
-    private static JsonObject json(Service service) {
-        return new JsonObject()
-                .put(NAME, service.name())
-                .put("layout", service.layout().name())
-                .put("path", service.path())
-                .put("count", service.count())
-                .put(INSTANCES, ApiJson.array(service.instances(), instance -> json(instance)));
-    }
-
-    private static JsonObject json(ServiceInstance instance) {
-        JsonObject json = new JsonObject()
-                .put("address", instance.address())
-                .put("metadata", new JsonObject(new LinkedHashMap<>(instance.metadata())))
-                .put("sinceMs", instance.sinceMs());
-        return instance.session() == 0 ? json : json.put("session", ApiJson.session(instance.session()));
     }
 }

@@ -2,7 +2,11 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.MessageReader;
 import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.access.AuditEntry;
+import io.latchkey.server.api.access.AuditList;
+import io.latchkey.server.api.cluster.RecentMetrics;
 import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.DeniedWriteAuditor;
@@ -21,6 +25,7 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedRelease;
 import io.latchkey.server.lock.ForcedReleases;
@@ -231,12 +236,12 @@ public final class TimelineRoutes {
     private void recentMetrics(ApiRequest request) {
         MetricHistory stats = history.metrics();
         List<MetricHistory.Sample> samples = stats.samples();
-        request.respond(ApiResponse.ok(new JsonObject()
-                .put("toMs", stats.lastSampleMs())
-                .put("stepMs", MetricHistory.STEP_MS)
-                .put("commits", ApiJson.array(samples, MetricHistory.Sample::commits))
-                .put("sessions", ApiJson.array(samples, MetricHistory.Sample::sessions))
-                .put("waiting", ApiJson.array(samples, MetricHistory.Sample::waiting))));
+        request.respond(ApiResponse.ok(new RecentMetrics(
+                stats.lastSampleMs(),
+                MetricHistory.STEP_MS,
+                ApiJson.list(samples, MetricHistory.Sample::commits),
+                ApiJson.list(samples, MetricHistory.Sample::sessions),
+                ApiJson.list(samples, MetricHistory.Sample::waiting))));
     }
 
     private void audit(ApiRequest request) {
@@ -263,17 +268,17 @@ public final class TimelineRoutes {
                             && (key == null || record.concernsKey(key))
                             && visibleRecord(request.caller(), record) != null,
                     limit + 1);
-            return ApiResponse.ok(JsonPage.of(
-                    "records",
+            Page<AuditEntry> page = Page.of(
                     records.stream(),
                     limit,
                     AuditRecord::number,
-                    record -> visibleJson(request.caller(), tokens.complete(record))));
+                    record -> visibleEntry(request.caller(), tokens.complete(record)));
+            return ApiResponse.ok(new AuditList(page.elements(), page.next()));
         });
     }
 
     /** Filters the record, because role rules contain key names. */
-    private static JsonObject visibleJson(AuthenticatedCaller caller, AuditRecord record) {
+    private static AuditEntry visibleEntry(AuthenticatedCaller caller, AuditRecord record) {
         boolean names = record.target().startsWith("role ")
                 && !caller.isAllowed(Action.READ, new Resource(Resource.ResourceType.CONFIG, ""));
         // The transition of a rollout may name a key that its record does not list.
@@ -285,7 +290,11 @@ public final class TimelineRoutes {
         if (locks) {
             json.remove(AuditRecord.PATH);
         }
-        return names || keys || locks ? json.put("detail", "") : json;
+        if (names || keys || locks) {
+            json.put("detail", "");
+        }
+        json.getMap().replaceAll((name, value) -> value instanceof JsonArray array ? array.getList() : value);
+        return MessageReader.response(json.getMap(), AuditEntry.class);
     }
 
     /** Returns the part of a record about namespaces, keys, locks or znodes that the caller may see, or null. */

@@ -3,10 +3,10 @@ package io.latchkey.server.http.admin;
 import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.access.RotationRequest;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.DerivedToken;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -19,19 +19,15 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.TokenLineage;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Endpoints that give an access token a new secret, and that invalidate its previous secrets. */
 public record TokenRotationRoutes(HttpLoopContext loop) {
     private static final String TOKEN = TokenRoutes.TOKENS + "/{token}";
-    private static final String OVERLAP = "overlapMs";
+
     private static final long DEFAULT_OVERLAP_MS = TimeUnit.DAYS.toMillis(1);
-    private static final Set<String> FIELDS = Set.of(OVERLAP, RequestedLifetime.FIELD, RequestedLifetime.NEVER);
 
     public List<Endpoint> endpoints() {
         RequiredPermission permission = RequiredPermission.checkedByHandler(Action.ADMINISTER);
@@ -41,8 +37,12 @@ public record TokenRotationRoutes(HttpLoopContext loop) {
     }
 
     private void rotate(ApiRequest request) {
-        JsonObject body = BodyFields.of(request, FIELDS);
-        long overlapMs = overlapMs(body);
+        RotationRequest body = request.smallBody(RotationRequest.class);
+        long overlapMs = Objects.requireNonNullElse(body.overlapMs(), DEFAULT_OVERLAP_MS);
+        if (overlapMs < 0 || overlapMs > RequestedLifetime.MAX_MS) {
+            throw ProblemException.badRequest(
+                    "\"overlapMs\" must be a number from 0 to " + RequestedLifetime.MAX_MS + ", but is " + overlapMs);
+        }
         loop.requireServing();
         AuthenticatedCaller caller = request.caller();
         TokenLifetimePolicy lives = loop.config().tokenLives();
@@ -51,13 +51,13 @@ public record TokenRotationRoutes(HttpLoopContext loop) {
         request.respond(loop.changeAccess(request, change -> {
                     Token token = change.requireToken(text.id());
                     requireRotatable(caller, change.policy(), token);
-                    DerivedToken derived = derivedKind(token);
+                    DerivedToken derived = new TokenRoutes(loop).derivedKind(token.hash());
                     if (derived != null) {
                         derived.requireAvailable(false);
                     }
                     long nowMs = loop.wallClockMs();
                     long expiresMs = RequestedLifetime.fromRequest(
-                                    body, lives, !token.user().isEmpty())
+                                    body.lifetime(), lives, !token.user().isEmpty())
                             .rotatedUntilMs(token, lives, limitMs(caller, change.policy(), token), nowMs);
                     String hash = derived == null ? TokenFormat.hash(text.text()) : derived.kind();
                     change.putRotated(token.rotate(hash, expiresMs, overlapMs, nowMs));
@@ -67,26 +67,7 @@ public record TokenRotationRoutes(HttpLoopContext loop) {
 
     private ApiResponse rotated(AuthenticatedCaller caller, AccessPolicy policy, TokenFormat text) {
         Token token = Objects.requireNonNull(policy.token(text.id()));
-        DerivedToken derived = derivedKind(token);
-        return ApiResponse.ok(TokenRoutes.json(token, loop.config().tokenLives().effectiveExpiryMs(token, policy))
-                .put("limited", token.expiresMs() == limitMs(caller, policy, token))
-                .put("token", derived == null ? text.text() : derived.secret(token.id(), token.rotatedMs())));
-    }
-
-    private static long overlapMs(JsonObject body) {
-        Object value = body.getValue(OVERLAP, DEFAULT_OVERLAP_MS);
-        if (value instanceof Number ms && ms.doubleValue() >= 0 && ms.doubleValue() <= RequestedLifetime.MAX_MS) {
-            return ms.longValue();
-        }
-        throw ProblemException.badRequest(
-                "\"" + OVERLAP + "\" must be a number from 0 to " + RequestedLifetime.MAX_MS + ", but is " + value);
-    }
-
-    private @Nullable DerivedToken derivedKind(Token token) {
-        return loop.config().compat().tokenKinds().stream()
-                .filter(kind -> kind.kind().equals(token.hash()))
-                .findFirst()
-                .orElse(null);
+        return ApiResponse.ok(new TokenRoutes(loop).issued(token, policy, limitMs(caller, policy, token), text));
     }
 
     /** The caller receives the secret, and so must be allowed to create such a token. */

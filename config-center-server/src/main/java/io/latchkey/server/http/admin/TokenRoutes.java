@@ -4,11 +4,13 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.access.TokenInfo;
+import io.latchkey.server.api.access.TokenList;
+import io.latchkey.server.api.access.TokenRequest;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AttemptedWrite;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.DerivedToken;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -29,13 +31,9 @@ import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.TokenLineage;
 import io.latchkey.server.security.authz.User;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,19 +43,12 @@ public record TokenRoutes(HttpLoopContext loop) {
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String ORPHANED = "orphaned";
     private static final String WITH_TOKENS = "withTokens";
-    private static final Set<String> FIELDS =
-            Set.of("name", "roles", RequestedLifetime.FIELD, RequestedLifetime.NEVER, "personal");
+    private static final String NEVER_EXPIRES = "neverExpires";
 
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.of(
-                        GET,
-                        TOKENS,
-                        RequiredPermission.SIGNED_IN,
-                        this::list,
-                        RequestedLifetime.NEVER,
-                        UNUSED_DAYS,
-                        ORPHANED),
+                        GET, TOKENS, RequiredPermission.SIGNED_IN, this::list, NEVER_EXPIRES, UNUSED_DAYS, ORPHANED),
                 Endpoint.of(POST, TOKENS, RequiredPermission.checkedByHandler(Action.ADMINISTER), this::create),
                 Endpoint.of(
                         DELETE,
@@ -74,7 +65,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     /** Lists tokens. If the query has filters, returns only the tokens that match at least one. */
     private void list(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        boolean neverExpires = request.isTrue(RequestedLifetime.NEVER);
+        boolean neverExpires = request.isTrue(NEVER_EXPIRES);
         boolean orphaned = request.isTrue(ORPHANED);
         int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !orphaned && unusedDays == 0;
@@ -87,8 +78,7 @@ public record TokenRoutes(HttpLoopContext loop) {
             RotatedTokens rotated = new RotatedTokens(tree, policy, lineage);
             Predicate<Token> visible = token -> isAdministrator(caller)
                     || token.madeBy().equals(caller.identity().toString());
-            JsonArray tokens = new JsonArray();
-            policy.tokens().stream()
+            List<TokenInfo> tokens = policy.tokens().stream()
                     .filter(visible)
                     .map(token -> new ListedToken(
                             token, loop.config().tokenLives().effectiveExpiryMs(token, policy), census.of(token)))
@@ -97,87 +87,105 @@ public record TokenRoutes(HttpLoopContext loop) {
                                     && ((neverExpires && found.endMs() == 0)
                                             || (orphaned && found.state().makerGone())
                                             || (unusedDays > 0 && found.state().unusedDays() >= unusedDays))))
-                    .forEach(found -> tokens.add(json(found.token(), found.endMs())
-                            .put("overlap", overlapWithUsage(found.token(), uses, sessions))
-                            .put("lastUsedMs", found.state().lastUsedMs())
-                            .put(UNUSED_DAYS, found.state().unusedDays())
-                            .put(
-                                    "createdTokens",
-                                    new JsonArray(lineage.createdDuring(found.token()).stream()
+                    .map(found -> describe(
+                            found.token(),
+                            found.endMs(),
+                            overlapUsage(found.token(), uses, sessions),
+                            new TokenInfo.Usage(
+                                    found.state().lastUsedMs(),
+                                    found.state().unusedDays(),
+                                    lineage.createdDuring(found.token()).stream()
                                             .map(Token::id)
-                                            .toList()))
-                            .put(
-                                    "rotatedTokens",
-                                    new JsonArray(rotated.during(found.token()).stream()
+                                            .toList(),
+                                    rotated.during(found.token()).stream()
                                             .filter(visible)
                                             .map(Token::id)
-                                            .toList()))
-                            .put("makerGone", found.state().makerGone())));
-            return ApiResponse.ok(new JsonObject().put("tokens", tokens));
+                                            .toList(),
+                                    found.state().makerGone()),
+                            null))
+                    .toList();
+            return ApiResponse.ok(new TokenList(tokens));
         });
     }
 
-    private @Nullable JsonObject overlapWithUsage(Token token, PreviousSecretUses uses, Map<String, Long> sessions) {
-        JsonObject overlap = overlap(token);
+    private TokenInfo.OverlapUsage overlapUsage(Token token, PreviousSecretUses uses, Map<String, Long> sessions) {
         long count = sessions.getOrDefault(token.id(), 0L);
         long lastUsedMs = uses.lastUsedMs(token);
-        return overlap == null
-                ? null
-                : overlap.put("inUse", count > 0 || uses.isInUse(token, loop.wallClockMs()))
-                        .put("sessions", count)
-                        .put("lastUsedMs", lastUsedMs == 0 ? null : lastUsedMs);
-    }
-
-    private static @Nullable JsonObject overlap(Token token) {
-        return token.previous().isEmpty()
-                ? null
-                : new JsonObject()
-                        .put("untilMs", token.previous().get(0).untilMs())
-                        .put("lastUntilMs", token.overlapUntilMs());
+        return new TokenInfo.OverlapUsage(
+                count > 0 || uses.isInUse(token, loop.wallClockMs()), count, lastUsedMs == 0 ? null : lastUsedMs);
     }
 
     private record ListedToken(Token token, long endMs, UnusedTokenFinder.TokenUsage state) {}
 
-    static JsonObject json(Token token, long endMs) {
-        return new JsonObject()
-                .put("id", token.id())
-                .put("name", token.name())
-                .put("user", token.user().isEmpty() ? null : token.user())
-                .put("roles", new JsonArray(token.roles()))
-                .put("madeBy", token.madeBy())
-                .put("endsWith", token.source().isEmpty() ? null : token.source())
-                .put("madeMs", token.madeMs())
-                .put("expiresMs", endMs == 0 ? null : endMs)
-                .put("rotatedMs", token.rotatedMs() == 0 ? null : token.rotatedMs())
-                .put("overlap", overlap(token))
-                .put("expired", token.ended());
+    /** Describes a token that has just received this secret. */
+    TokenInfo issued(Token token, AccessPolicy policy, long limitMs, TokenFormat text) {
+        DerivedToken derived = derivedKind(token.hash());
+        String secret = derived == null ? text.text() : derived.secret(token.id(), token.rotatedMs());
+        return describe(
+                token,
+                loop.config().tokenLives().effectiveExpiryMs(token, policy),
+                null,
+                null,
+                new TokenInfo.Secret(token.expiresMs() == limitMs, secret));
+    }
+
+    @Nullable
+    DerivedToken derivedKind(String name) {
+        return loop.config().compat().tokenKinds().stream()
+                .filter(kind -> kind.kind().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static TokenInfo describe(
+            Token token,
+            long endMs,
+            TokenInfo.@Nullable OverlapUsage overlapUsage,
+            TokenInfo.@Nullable Usage usage,
+            TokenInfo.@Nullable Secret secret) {
+        return new TokenInfo(
+                token.id(),
+                token.name(),
+                token.user().isEmpty() ? null : token.user(),
+                token.roles(),
+                token.madeBy(),
+                token.source().isEmpty() ? null : token.source(),
+                token.madeMs(),
+                endMs == 0 ? null : endMs,
+                token.rotatedMs() == 0 ? null : token.rotatedMs(),
+                token.previous().isEmpty()
+                        ? null
+                        : new TokenInfo.Overlap(
+                                token.previous().get(0).untilMs(), token.overlapUntilMs(), overlapUsage),
+                token.ended(),
+                usage,
+                secret);
     }
 
     /** Creates a token. Its secret appears only in this response and cannot be retrieved later. */
     private void create(ApiRequest request) {
-        List<DerivedToken> kinds = loop.config().compat().tokenKinds();
-        Set<String> fields = new HashSet<>(FIELDS);
-        kinds.forEach(kind -> fields.add(kind.kind()));
-        JsonObject body = request.json(fields);
-        String name = BodyFields.text(body, "name");
+        TokenRequest body = request.body(TokenRequest.class);
+        String name = body.name();
         if (!User.isValidName(name)) {
             throw ProblemException.badName("invalid token name '" + name + "': " + User.NAME_RULE);
         }
         AuthenticatedCaller caller = request.caller();
-        boolean personal = BodyFields.isTrue(body, "personal");
+        boolean personal = body.personal();
         if (personal && caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("a personal access token can be created only by a signed-in user");
         }
-        DerivedToken derived = kinds.stream()
-                .filter(kind -> BodyFields.isTrue(body, kind.kind()))
-                .findFirst()
-                .orElse(null);
+        DerivedToken derived = body.apollo() ? derivedKind(DerivedToken.APOLLO) : null;
         if (derived != null) {
             derived.requireAvailable(personal);
+        } else if (body.apollo()) {
+            throw ProblemException.badRequest("\"apollo\" requires a server that includes the Apollo adapter");
         }
-        List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
+        List<String> roles = personal ? List.of() : body.roles();
+        if (roles == null) {
+            throw ProblemException.badRequest("\"roles\" is required unless the token is personal");
+        }
         TokenLifetimePolicy lives = loop.config().tokenLives();
-        RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
+        RequestedLifetime life = RequestedLifetime.fromRequest(body.lifetime(), lives, personal);
         if (caller.identity().kind() == Identity.IdentityType.ANYBODY) {
             throw ProblemException.conflict(
                     "access tokens require at least one user; run 'latchkey users add NAME --role admin' first");
@@ -205,12 +213,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                     AccessPolicy policy = loop.policy(tree);
                     Token created = Objects.requireNonNull(policy.token(text.id()));
                     long limitMs = RequestedLifetime.limitMs(policy, source, caller.authentication());
-                    return new ApiResponse(
-                            201,
-                            Map.of(),
-                            json(created, lives.effectiveExpiryMs(created, policy))
-                                    .put("limited", created.expiresMs() == limitMs)
-                                    .put("token", derived == null ? text.text() : derived.secret(text.id(), 0)));
+                    return new ApiResponse(201, Map.of(), issued(created, policy, limitMs, text));
                 }));
     }
 

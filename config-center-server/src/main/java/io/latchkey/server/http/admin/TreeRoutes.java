@@ -6,7 +6,12 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.tree.CopyRequest;
+import io.latchkey.server.api.tree.CopyResponse;
+import io.latchkey.server.api.tree.WatcherList;
+import io.latchkey.server.api.tree.ZnodeInfo;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
@@ -18,12 +23,11 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.EndedRolloutReport;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequestLimiter;
@@ -42,17 +46,16 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Znode endpoints, with the same view and restrictions as the client port. */
@@ -65,8 +68,6 @@ public record TreeRoutes(HttpLoopContext loop) {
     /** The maximum number of descendants that are deleted or counted at once. */
     private static final int DESCENDANTS_MAX = 10_000;
 
-    private static final String FROM = "from";
-    private static final String TO = "to";
     /**
      * The most that fits in one transaction. Under {@code /config}, each value counts twice because the history stores
      * it too.
@@ -124,7 +125,8 @@ public record TreeRoutes(HttpLoopContext loop) {
         }
         loop.readInBackground(
                 request,
-                tree -> ApiResponse.ok(json(loop.reader(tree, caller), scope, path, there(tree, path), after, limit)));
+                tree -> ApiResponse.ok(
+                        describe(loop.reader(tree, caller), scope, path, there(tree, path), after, limit)));
     }
 
     /** Lists the watchers of a znode on this server. Empty for callers that may not read it. */
@@ -134,17 +136,13 @@ public record TreeRoutes(HttpLoopContext loop) {
         request.respond(loop.withTimeout(
                         loop.dependencies().report().apply(loop.view()).watches())
                 .map(list -> {
-                    JsonArray sessions = new JsonArray();
-                    list.watching().stream()
+                    List<String> sessions = list.watching().stream()
                             .filter(one -> seen && one.paths().contains(path))
                             .map(one -> ApiJson.session(one.sessionId()))
                             .distinct()
                             .sorted()
-                            .forEach(sessions::add);
-                    return ApiResponse.ok(new JsonObject()
-                            .put("path", path)
-                            .put("complete", list.omitted() == 0)
-                            .put("sessions", sessions));
+                            .toList();
+                    return ApiResponse.ok(new WatcherList(path, list.omitted() == 0, sessions));
                 }));
     }
 
@@ -156,32 +154,48 @@ public record TreeRoutes(HttpLoopContext loop) {
         return node;
     }
 
-    private static JsonObject json(
+    private static ZnodeInfo describe(
             ConfigReader reader, ReadScope scope, String path, ZNode node, String after, int limit) {
         byte[] data = reader.data(scope, path, node);
         Stream<String> children = NodeVisibilityFilter.childNames(scope, path, node).stream()
                 .filter(name -> name.compareTo(after) > 0)
                 .sorted();
-        JsonObject json = JsonPage.of("children", children, limit, name -> name, name -> name)
-                .put(PATH, path)
-                .put("kind", node.kind().name())
-                .put("stat", ApiJson.stat(NodeVisibilityFilter.stat(scope, path, node)));
+        Page<String> page = Page.of(children, limit, name -> name, name -> name);
         boolean whole = scope.of(path) == Visibility.ALL;
-        if (whole) {
-            json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json)).put("below", countDescendants(node, 0));
-        }
-        return ApiJson.putBytes(json, "data", data);
+        String text = data == null ? null : StrictText.utf8(data);
+        return new ZnodeInfo(
+                path,
+                node.kind().name(),
+                data == null || text != null ? text : Base64.getEncoder().encodeToString(data),
+                data == null ? null : text == null ? "base64" : "utf-8",
+                describe(NodeVisibilityFilter.stat(scope, path, node)),
+                whole ? ApiJson.list(node.acl(), TreeRoutes::describe) : null,
+                whole ? countDescendants(node, 0) : null,
+                page.elements(),
+                page.next());
+    }
+
+    private static ZnodeInfo.Stat describe(Stat stat) {
+        return new ZnodeInfo.Stat(
+                ApiJson.zxid(stat.czxid()),
+                ApiJson.zxid(stat.mzxid()),
+                ApiJson.zxid(stat.pzxid()),
+                stat.ctime(),
+                stat.mtime(),
+                stat.version(),
+                stat.cversion(),
+                stat.aversion(),
+                ApiJson.session(stat.ephemeralOwner()),
+                stat.dataLength(),
+                stat.numChildren());
     }
 
     /** Omits password hashes. */
-    private static JsonObject json(Acl acl) {
+    private static ZnodeInfo.AclEntry describe(Acl acl) {
         String id = acl.id().scheme().equals("digest")
                 ? acl.id().id().replaceAll(":.*", ":…")
                 : acl.id().id();
-        return new JsonObject()
-                .put("scheme", acl.id().scheme())
-                .put("id", id)
-                .put("perms", permissionLetters(acl.perms()));
+        return new ZnodeInfo.AclEntry(acl.id().scheme(), id, permissionLetters(acl.perms()));
     }
 
     private static String permissionLetters(int perms) {
@@ -339,9 +353,9 @@ public record TreeRoutes(HttpLoopContext loop) {
 
     /** Copies a subtree in one transaction. */
     private void copy(ApiRequest request) {
-        JsonObject body = BodyFields.of(request, Set.of(FROM, TO));
-        String from = validatePath(BodyFields.text(body, FROM));
-        String to = validatePath(BodyFields.text(body, TO));
+        CopyRequest body = request.smallBody(CopyRequest.class);
+        String from = validatePath(body.from());
+        String to = validatePath(body.to());
         request.require(Action.WRITE, Resource.path(to));
         if (to.equals(from) || to.startsWith(from.equals(ZPath.ROOT) ? from : from + "/")) {
             throw ProblemException.badRequest(
@@ -361,8 +375,8 @@ public record TreeRoutes(HttpLoopContext loop) {
         CopyPlan copy = new CopyPlan(reader, scope);
         copy.add(from, node, to);
         RequestLimiter.retain(request.context(), copy.bytes);
-        JsonObject response = new JsonObject().put("copied", copy.steps.size());
-        submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(response));
+
+        submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(new CopyResponse(copy.steps.size())));
     }
 
     /** Builds the steps of a copy, parents before their children. */

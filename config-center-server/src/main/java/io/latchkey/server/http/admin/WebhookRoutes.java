@@ -5,6 +5,11 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.api.cluster.EmptyRequest;
+import io.latchkey.server.api.webhook.WebhookInfo;
+import io.latchkey.server.api.webhook.WebhookList;
+import io.latchkey.server.api.webhook.WebhookRequest;
+import io.latchkey.server.api.webhook.WebhookTestResult;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -25,11 +30,8 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WebhookRoutes {
     private static final String WEBHOOKS = "/api/v1/webhooks";
-    private static final Set<String> FIELDS =
-            Set.of("name", "url", "events", "namespaces", "format", "authorization", "serviceSecret");
+
     private static final int ATTEMPTS_MAX = 20;
 
     private final HttpLoopContext loop;
@@ -74,30 +75,24 @@ public final class WebhookRoutes {
 
     private Future<ApiResponse> list(ApiRequest request) {
         return currentStore()
-                .map(store -> ApiResponse.ok(new JsonObject()
-                        .put("webhooks", ApiJson.array(store.all(), each -> json(store, each)))));
+                .map(store -> ApiResponse.ok(
+                        new WebhookList(ApiJson.list(store.all(), each -> describe(store, each, null)))));
     }
 
     /** The response is the only place where the signing secret appears. */
     private Future<ApiResponse> add(ApiRequest request) {
-        JsonObject body = BodyFields.of(request, FIELDS);
+        WebhookRequest body = request.smallBody(WebhookRequest.class);
         Webhook webhook = BodyFields.parseOrReject(() -> Webhook.create(
-                BodyFields.text(body, "name"),
-                BodyFields.text(body, "url"),
-                body.containsKey("events") ? BodyFields.texts(body, "events") : List.of(),
-                body.containsKey("namespaces") ? BodyFields.texts(body, "namespaces") : List.of(),
-                WebhookFormat.parse(BodyFields.text(body, "format", WebhookFormat.STANDARD.externalName())),
-                new WebhookCredentials(optional(body, "authorization"), optional(body, "serviceSecret")),
+                body.name(),
+                body.url(),
+                body.events(),
+                body.namespaces(),
+                body.format() == null ? WebhookFormat.STANDARD : WebhookFormat.parse(body.format()),
+                new WebhookCredentials(body.authorization(), body.serviceSecret()),
                 loop.passwords().random()));
         return change(request, store -> planAdd(store, webhook), 1)
                 .map(store -> new ApiResponse(
-                        201,
-                        Map.of(),
-                        json(store, webhook).put("secret", webhook.secret().text())));
-    }
-
-    private static @Nullable String optional(JsonObject body, String field) {
-        return body.containsKey(field) ? BodyFields.text(body, field, "") : null;
+                        201, Map.of(), describe(store, webhook, webhook.secret().text())));
     }
 
     private static Request planAdd(WebhookStore store, Webhook webhook) {
@@ -117,7 +112,7 @@ public final class WebhookRoutes {
     }
 
     private Future<ApiResponse> test(ApiRequest request) {
-        BodyFields.of(request, Set.of());
+        request.smallBody(EmptyRequest.class);
         WebhookSender own = sender == null
                 ? WebhookSender.forTestEvents(
                         request.context().vertx(), loop.dependencies().webhooks())
@@ -125,10 +120,10 @@ public final class WebhookRoutes {
         sender = own;
         return currentStore()
                 .compose(store -> own.sendTest(required(store, request)))
-                .map(result -> ApiResponse.ok(new JsonObject()
-                        .put("delivered", result.succeeded())
-                        .put("status", result.status() == 0 ? null : result.status())
-                        .put("error", result.succeeded() ? null : result.error())));
+                .map(result -> ApiResponse.ok(new WebhookTestResult(
+                        result.succeeded(),
+                        result.status() == 0 ? null : result.status(),
+                        result.succeeded() ? null : result.error())));
     }
 
     private static Webhook required(WebhookStore store, ApiRequest request) {
@@ -157,21 +152,22 @@ public final class WebhookRoutes {
                 });
     }
 
-    private static JsonObject json(WebhookStore store, Webhook webhook) {
+    private static WebhookInfo describe(WebhookStore store, Webhook webhook, @Nullable String secret) {
         WebhookQueue queue = store.queue(webhook);
         WebhookStatus status = queue.status();
-        return new JsonObject()
-                .put("name", webhook.name())
-                .put("url", webhook.url().text())
-                .put("format", webhook.format().externalName())
-                .put("hasAuthorization", webhook.credentials().authorization() != null)
-                .put("hasServiceSecret", webhook.credentials().serviceSecret() != null)
-                .put("events", new JsonArray(webhook.effectiveEvents()))
-                .put("namespaces", new JsonArray(webhook.namespaces()))
-                .put("pending", queue.pending())
-                .put("delivered", status.delivered())
-                .put("lost", queue.lost())
-                .put("lastAttemptMs", status.attemptMs() == 0 ? null : status.attemptMs())
-                .put("lastError", status.error().isEmpty() ? null : status.error());
+        return new WebhookInfo(
+                webhook.name(),
+                webhook.url().text(),
+                webhook.format().externalName(),
+                webhook.credentials().authorization() != null,
+                webhook.credentials().serviceSecret() != null,
+                webhook.effectiveEvents(),
+                webhook.namespaces(),
+                queue.pending(),
+                status.delivered(),
+                queue.lost(),
+                status.attemptMs() == 0 ? null : status.attemptMs(),
+                status.error().isEmpty() ? null : status.error(),
+                secret);
     }
 }

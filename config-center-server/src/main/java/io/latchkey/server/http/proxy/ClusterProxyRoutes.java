@@ -6,6 +6,8 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
+import io.latchkey.server.api.cluster.OtherClusterList;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;
@@ -31,8 +33,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +104,10 @@ public final class ClusterProxyRoutes {
     }
 
     private void list(ApiRequest request) {
-        JsonArray clusters = new JsonArray();
-        config.remoteClusters()
-                .addresses()
-                .forEach((name, address) ->
-                        clusters.add(new JsonObject().put("name", name).put("address", address.toString())));
-        request.respond(Future.succeededFuture(ApiResponse.ok(new JsonObject().put("clusters", clusters))));
+        request.respond(ApiResponse.ok(new OtherClusterList(ApiJson.list(
+                config.remoteClusters().addresses().entrySet(),
+                cluster -> new OtherClusterList.Cluster(
+                        cluster.getKey(), cluster.getValue().toString())))));
     }
 
     private void forward(ApiRequest request) {

@@ -2,10 +2,9 @@ package io.latchkey.server.http.support;
 
 /** A kind of access token whose secret is derived from its ID, for protocols that cannot be verified with a hash. */
 public interface DerivedToken {
-    /**
-     * Returns the Boolean request field that selects this kind. It is also stored instead of the hash. No text has that
-     * hash, so the token cannot be used in any other way.
-     */
+    String APOLLO = "apollo";
+
+    /** Returns the name that is stored instead of the hash. No text has that hash, so the token has no other use. */
     String kind();
 
     /** @throws ProblemException if this server cannot create such a token */

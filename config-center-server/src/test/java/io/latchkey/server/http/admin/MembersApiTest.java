@@ -140,13 +140,13 @@ class MembersApiTest {
                 "{\"remove\": [0]} | must be a number from 1 to 254",
                 "{\"remove\": 1} | must be an array",
                 "{\"remvoe\": [1]} | unknown field \"remvoe\"",
-                "{\"add\": [1]} | must contain objects such as",
-                "{\"add\": [{\"serverId\": 2}]} | \"address\" must be the host:port",
+                "{\"add\": [1]} | add[0] must be an object",
+                "{\"add\": [{\"serverId\": 2}]} | \"address\" is required",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x\"}]} | must be host:port",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"0.0.0.0:1\"}]} | wildcard address",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"a.example:2888\"}]} | must not share the address a.example:2888",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"weight\": -1}]} | weight must be between 0 and 1000",
-                "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"kind\": \"JUDGE\"}]} | VOTER or OBSERVER",
+                "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"kind\": \"JUDGE\"}]} | one of VOTER, OBSERVER",
                 "{\"add\": [{\"serverId\": 2, \"address\": \"x:1\", \"port\": 3}]} | unknown field \"port\"",
             })
     void invalid_membership_change_gets_400_with_the_rule(String body, String detail) {

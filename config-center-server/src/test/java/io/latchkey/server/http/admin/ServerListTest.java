@@ -11,7 +11,6 @@ import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,8 +39,7 @@ class ServerListTest {
                                         false)
                                 .encode()));
         return ServerList.of(own, QuorumConfig.majorityOf(1, 2, 3), cluster).stream()
-                .map(JsonObject.class::cast)
-                .map(server -> server.getString("role") + " " + server.getString("state"))
+                .map(server -> server.role() + " " + server.state())
                 .toList();
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApolloKey {
     /** See {@link DerivedToken#kind}. */
-    static final String MARK = "apollo";
+    static final String MARK = DerivedToken.APOLLO;
 
     /** The length of the secrets that Apollo's portal generates. */
     private static final int SECRET_BYTES = 16;

@@ -1,4 +1,4 @@
-package io.latchkey.server.discovery;
+package io.latchkey.server.api.discovery;
 
 import java.util.List;
 
@@ -9,4 +9,4 @@ import java.util.List;
  * @param count the number of instances
  * @param instances the oldest instances, up to the requested limit
  */
-public record Service(String name, RegistryLayout layout, String path, int count, List<ServiceInstance> instances) {}
+public record Service(String name, String layout, String path, int count, List<ServiceInstance> instances) {}
