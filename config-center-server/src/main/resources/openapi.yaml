@@ -4152,6 +4152,35 @@ components:
         lastAttemptMs: {type: [integer, "null"], format: int64}
         lastError: {type: [string, "null"], description: Null if the last attempt succeeded}
         secret: {type: string, description: "The Standard Webhooks signing secret, only when the webhook is added"}
+    WebhookPayload:
+      type: object
+      description: The request that a webhook with the format `standard` receives
+      required: [type, timestamp, text, data]
+      properties:
+        type: {type: string, description: "The event type, such as `release.published`"}
+        timestamp: {type: string, format: date-time}
+        text: {type: string, description: "A one-line summary, whose wording can change"}
+        data:
+          type: object
+          properties:
+            webhook: {type: string, description: "The webhook's name. The only field of `webhook.test`"}
+            namespace: {type: string}
+            author: {type: string}
+            comment: {type: string}
+            keys: {type: array, items: {type: string}, description: Up to 2 KB of key names}
+            keyCount: {type: integer}
+            release: {type: integer}
+            kind: {type: string, description: The kind of the release}
+            gray: {type: integer}
+            rollout: {type: integer}
+            step: {type: integer}
+            instances: {type: array, items: {type: string}}
+            cause: {type: string, description: The cause of an automatic pause or rollback}
+            unverified: {type: boolean}
+            draftedBy: {type: array, items: {type: string}}
+            approvedBy: {type: array, items: {type: string}}
+            overriddenBy: {type: string}
+            reviewBypassed: {type: boolean}
     Token:
       type: object
       required: [id, name, user, roles, madeBy, madeMs, expiresMs, expired]

@@ -1,14 +1,13 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.webhook.WebhookPayload;
 import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.server.webhook.EventType;
 import io.latchkey.server.webhook.WebhookEvent;
 import io.latchkey.server.webhook.WebhookEventSource;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,17 +43,13 @@ public final class RolloutEvents implements WebhookEventSource {
         if (type == null) {
             return; // The start and restart of a hold are not sent.
         }
-        JsonObject details = new JsonObject()
-                .put("rollout", rollout.number())
-                .put("step", last.step())
-                .put("instances", new JsonArray(last.instances()));
         RolloutEvent.Cause cause = last.cause();
-        if (cause != null) {
-            details.put("cause", EnumNames.of(cause));
-        }
-        if (rollout.isUnverified()) {
-            details.put("unverified", true);
-        }
+        WebhookPayload.RolloutStep step = new WebhookPayload.RolloutStep(
+                rollout.number(),
+                last.step(),
+                last.instances(),
+                cause == null ? null : EnumNames.of(cause),
+                rollout.isUnverified());
         // The summary of a user's action only names the author, as the event's text does anyway.
         String summary = last.isRequested() ? last.verb() : last.summary();
         List<String> keys = rollout.spec().keyNames();
@@ -67,6 +62,7 @@ public final class RolloutEvents implements WebhookEventSource {
                 rollout.spec().provenance().comment(),
                 keys,
                 keys.size(),
-                rollout.spec().provenance().approval().addNamesTo(details)));
+                new WebhookPayload.Subject(null, null, null, null, step),
+                rollout.spec().provenance().approval()));
     }
 }

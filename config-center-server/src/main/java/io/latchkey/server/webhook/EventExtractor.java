@@ -1,6 +1,7 @@
 package io.latchkey.server.webhook;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.webhook.WebhookPayload;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.Draft;
@@ -19,7 +20,6 @@ import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.WriteRule.Context;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,11 +71,13 @@ record EventExtractor(
                 release.comment(),
                 release.items().stream().map(Release.Item::key).toList(),
                 release.items().size(),
-                release.approval()
-                        .addNamesTo(new JsonObject()
-                                .put("release", release.number())
-                                .put("kind", release.kind().name())
-                                .put("reviewBypassed", release.approval().bypassesReview())));
+                new WebhookPayload.Subject(
+                        release.number(),
+                        release.kind().name(),
+                        release.approval().bypassesReview(),
+                        null,
+                        null),
+                release.approval());
     }
 
     private WebhookEvent gray(String namespace, GrayEvent event) {
@@ -97,7 +99,8 @@ record EventExtractor(
                 event.comment().isEmpty() ? gray.comment() : event.comment(),
                 gray.keys(),
                 gray.keyCount(),
-                approval.addNamesTo(new JsonObject().put("gray", gray.number())));
+                new WebhookPayload.Subject(null, null, null, gray.number(), null),
+                approval);
     }
 
     private record ReviewAction(EventType type, String namespace) {}
@@ -156,6 +159,7 @@ record EventExtractor(
                 first.comment(),
                 drafts.stream().map(draft -> draft.key().key()).toList(),
                 drafts.size(),
-                new JsonObject());
+                WebhookPayload.Subject.NONE,
+                Approval.NONE);
     }
 }

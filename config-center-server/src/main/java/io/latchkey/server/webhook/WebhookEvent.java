@@ -1,11 +1,15 @@
 package io.latchkey.server.webhook;
 
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.webhook.WebhookPayload;
 import io.latchkey.server.config.release.Approval;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event in one namespace. It names keys, and never contains their values.
@@ -13,7 +17,6 @@ import java.util.List;
  * @param summary what happened, such as "release 7 published"
  * @param keys the affected keys, or the first of them
  * @param keyCount the number of all affected keys
- * @param details the fields that are specific to the type
  */
 public record WebhookEvent(
         EventType type,
@@ -23,7 +26,8 @@ public record WebhookEvent(
         String comment,
         List<String> keys,
         int keyCount,
-        JsonObject details) {
+        WebhookPayload.Subject subject,
+        Approval approval) {
     // These limits bound the memory of a full queue.
     private static final int KEYS_BYTES_MAX = 2_000;
     private static final int COMMENT_CHARS_MAX = 500;
@@ -33,29 +37,27 @@ public record WebhookEvent(
 
     /** Returns the request body in the standard format. */
     byte[] encode(long timeMs) {
-        JsonObject data = new JsonObject()
-                .put("namespace", namespace)
-                .mergeIn(details)
-                .put("author", author)
-                .put("comment", truncate(comment, COMMENT_CHARS_MAX))
-                .put("keys", firstKeys())
-                .put("keyCount", keyCount);
-        return envelope(type.externalName(), timeMs, text(), data);
+        WebhookPayload.Change change = new WebhookPayload.Change(
+                namespace,
+                subject,
+                approval.names(),
+                author,
+                truncate(comment, COMMENT_CHARS_MAX),
+                firstKeys(),
+                keyCount);
+        return envelope(type.externalName(), timeMs, text(), new WebhookPayload.Data(null, change));
     }
 
-    /** @param text a one-line summary, in the field that the incoming webhooks of chat tools display */
-    static byte[] envelope(String type, long timeMs, String text, JsonObject data) {
-        return new JsonObject()
-                .put("type", type)
-                .put("timestamp", Instant.ofEpochMilli(timeMs).toString())
-                .put("text", text)
-                .put("data", data)
-                .toBuffer()
-                .getBytes();
+    static byte[] envelope(String type, long timeMs, String text, WebhookPayload.Data data) {
+        WebhookPayload payload =
+                new WebhookPayload(type, Instant.ofEpochMilli(timeMs).toString(), text, data);
+        Map<String, @Nullable Object> members = MessageType.members(payload);
+        members.replaceAll((name, value) -> value instanceof Record part ? MessageType.members(part) : value);
+        return Json.encodeToBuffer(members).getBytes();
     }
 
-    private JsonArray firstKeys() {
-        JsonArray first = new JsonArray();
+    private List<String> firstKeys() {
+        List<String> first = new ArrayList<>();
         int bytes = 0;
         for (String key : keys) {
             bytes += key.getBytes(StandardCharsets.UTF_8).length + "\"\",".length();
@@ -76,11 +78,10 @@ public record WebhookEvent(
     }
 
     private String bypass() {
-        Approval approval = Approval.decode(details, "");
+
         return !approval.isOverridden()
                 ? ""
-                : "; " + (details.getBoolean("reviewBypassed", true) ? "review" : "rollout") + " bypassed by "
-                        + approval.overriddenBy();
+                : "; " + (approval.bypassesReview() ? "review" : "rollout") + " bypassed by " + approval.overriddenBy();
     }
 
     private static String truncate(String text, int max) {

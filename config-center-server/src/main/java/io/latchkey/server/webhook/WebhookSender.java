@@ -1,5 +1,6 @@
 package io.latchkey.server.webhook;
 
+import io.latchkey.server.api.webhook.WebhookPayload;
 import io.latchkey.server.common.WallClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -8,7 +9,6 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class WebhookSender {
                 "webhook.test",
                 WallClock.nowMs(),
                 "Test event for Latchkey webhook " + webhook.name(),
-                new JsonObject().put("webhook", webhook.name()));
+                new WebhookPayload.Data(webhook.name(), null));
         return send(webhook, "msg_test_" + UUID.randomUUID(), event, 0);
     }
 

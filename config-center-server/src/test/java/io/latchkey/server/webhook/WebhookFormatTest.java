@@ -3,10 +3,13 @@ package io.latchkey.server.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.api.webhook.WebhookPayload;
+import io.latchkey.server.config.release.Approval;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
@@ -40,8 +43,35 @@ class WebhookFormatTest {
                         comment,
                         keys,
                         keys.size(),
-                        JsonObject.of("rollout", 3, "step", 1, "cause", "crashed", "a", 1, "b", 2, "c", 3))
+                        new WebhookPayload.Subject(
+                                null,
+                                null,
+                                null,
+                                null,
+                                new WebhookPayload.RolloutStep(3, 1, List.of(), "crashed", true)),
+                        Approval.NONE)
                 .encode(0);
+    }
+
+    /** Queues store these bytes, and the servers of an earlier release send them. */
+    @Test
+    void the_stored_form_of_an_event_is_stable() {
+        WebhookEvent event = new WebhookEvent(
+                EventType.RELEASE_PUBLISHED,
+                "orders",
+                "release 7 published",
+                "ann",
+                "",
+                List.of("a"),
+                1,
+                new WebhookPayload.Subject(7, "OVERRIDE", false, null, null),
+                Approval.override("ben").limitedTo(false, true));
+
+        assertThat(event.encode(0)).asString(StandardCharsets.UTF_8).isEqualTo("""
+                {"type":"release.published","timestamp":"1970-01-01T00:00:00Z",\
+                "text":"orders: release 7 published (ann): a; rollout bypassed by ben",\
+                "data":{"namespace":"orders","release":7,"kind":"OVERRIDE","reviewBypassed":false,"overriddenBy":"ben",\
+                "author":"ann","comment":"","keys":["a"],"keyCount":1}}""");
     }
 
     private AttemptResult send(String service, WebhookFormat format, WebhookCredentials credentials, byte[] event)

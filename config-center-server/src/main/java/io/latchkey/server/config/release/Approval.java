@@ -1,5 +1,6 @@
 package io.latchkey.server.config.release;
 
+import io.latchkey.server.api.config.ApprovalNames;
 import io.latchkey.server.security.authz.Identity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -76,7 +77,12 @@ public record Approval(
                 rolloutWaived || later.rolloutWaived);
     }
 
-    /** Adds the names that are present, in the form that records, responses and events share. */
+    public ApprovalNames names() {
+        return new ApprovalNames(
+                draftedBy, approvedBy, overriddenBy, isOverridden() && !bypassesReview() ? false : null);
+    }
+
+    /** Adds the names that are present to a stored record. */
     public JsonObject addNamesTo(JsonObject json) {
         if (!draftedBy.isEmpty()) {
             json.put(DRAFTED_BY, new JsonArray(draftedBy));

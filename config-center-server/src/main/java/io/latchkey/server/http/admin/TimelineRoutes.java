@@ -3,10 +3,13 @@ package io.latchkey.server.http.admin;
 import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.api.MessageReader;
-import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.access.AuditEntry;
 import io.latchkey.server.api.access.AuditList;
 import io.latchkey.server.api.cluster.RecentMetrics;
+import io.latchkey.server.api.cluster.Timeline;
+import io.latchkey.server.api.cluster.TimelineEvent;
+import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.config.GrayStep;
 import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.DeniedWriteAuditor;
@@ -24,7 +27,6 @@ import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.ForcedRelease;
@@ -47,7 +49,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +59,11 @@ public final class TimelineRoutes {
     private static final int KEYS_NAMED = 3;
     private static final int AUDIT = 100;
     private static final int AUDIT_MAX = 10_000;
-    private static final String TIME = "timeMs";
+
     private static final String A_TIME = "a Unix time in milliseconds";
     /** Positions are costly to build, so they only break ties. */
-    private static final Comparator<JsonObject> NEWEST_FIRST = Comparator.comparingLong(
-                    (JsonObject event) -> -event.getLong(TIME))
-            .thenComparing(TimelineRoutes::position);
+    private static final Comparator<TimelineEvent> NEWEST_FIRST =
+            Comparator.comparingLong(TimelineEvent::timeMs).reversed().thenComparing(TimelineRoutes::position);
 
     private final HttpLoopContext loop;
     private final ClusterHistory history;
@@ -105,20 +105,19 @@ public final class TimelineRoutes {
         Window window = new Window(request.query("until", Long.MAX_VALUE, A_TIME), request.after(), limit + 1);
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {
-            List<JsonObject> events = new ArrayList<>();
-            JsonObject response = new JsonObject();
+            List<TimelineEvent> events = new ArrayList<>();
+            Long serversSinceMs = null;
             if (caller.isAllowed(Action.READ, Resource.ENSEMBLE)) {
                 List<ClusterEvents.ReportedEvent> servers = history.events().newest();
-                window.of(servers.stream().map(TimelineRoutes::json)).forEach(events::add);
-                if (!servers.isEmpty()) {
-                    response.put("serversSinceMs", servers.getLast().event().timeMs());
-                }
+                window.of(servers.stream().map(TimelineRoutes::event)).forEach(events::add);
+                serversSinceMs =
+                        servers.isEmpty() ? null : servers.getLast().event().timeMs();
             }
             window.of(ForcedReleases.newest(tree, ForcedReleases.RETAINED_MAX).stream()
                             .filter(done -> caller.isAllowed(
                                     Action.READ,
                                     Resource.path(done.what().order().path())))
-                            .map(TimelineRoutes::json))
+                            .map(TimelineRoutes::event))
                     .forEach(events::add);
             Stream.concat(
                             namespaces(
@@ -131,28 +130,34 @@ public final class TimelineRoutes {
                                     .flatMap(name -> window.of(grayEvents(caller, tree, name))))
                     .forEach(event -> add(events, event, window.size()));
             events.sort(NEWEST_FIRST);
-            return ApiResponse.ok(response.mergeIn(
-                    JsonPage.of("events", events.stream(), limit, TimelineRoutes::position, event -> event)));
+            Page<TimelineEvent> page = Page.of(events.stream(), limit, TimelineRoutes::position, event -> event);
+            return ApiResponse.ok(new Timeline(serversSinceMs, page.elements(), page.next()));
         });
     }
 
     /** The part of each source of events that a page may need. */
     private record Window(long untilMs, @Nullable Cursor after, int size) {
-        Stream<JsonObject> of(Stream<JsonObject> newestFirst) {
+        Stream<TimelineEvent> of(Stream<TimelineEvent> newestFirst) {
             return newestFirst
                     .filter(event ->
-                            event.getLong(TIME) <= untilMs && position(event).follows(after))
+                            event.timeMs() <= untilMs && position(event).follows(after))
                     .limit(size);
         }
     }
 
     /** Events of the same millisecond are ordered by their subject, and a namespace's releases by number. */
-    private static Cursor position(JsonObject event) {
-        String subject = Stream.of("kind", "namespace", "server", "path", "session")
-                .map(field -> event.getString(field, ""))
-                .collect(Collectors.joining(" "));
-        long sequence = Long.parseLong(event.getString("zxid", event.getString("number", "0")));
-        return new Cursor(-event.getLong(TIME), subject + " " + (Long.MAX_VALUE - sequence));
+    private static Cursor position(TimelineEvent event) {
+        TimelineEvent.Keys keys = event.keys();
+        TimelineEvent.Lock lock = event.lock();
+        String subject = String.join(
+                " ",
+                event.kind(),
+                keys == null ? "" : keys.namespace(),
+                event.server() == null ? "" : String.valueOf(event.server().server()),
+                lock == null ? "" : lock.path(),
+                lock == null ? "" : lock.session());
+        long sequence = event.gray() != null ? Long.parseLong(event.gray().zxid()) : keys == null ? 0 : keys.number();
+        return new Cursor(-event.timeMs(), subject + " " + (Long.MAX_VALUE - sequence));
     }
 
     /** The newest events can come only from the namespaces that have changed last. */
@@ -167,7 +172,7 @@ public final class TimelineRoutes {
     }
 
     /** Each namespace can contribute as many events as the response may have. */
-    private static void add(List<JsonObject> events, JsonObject event, int limit) {
+    private static void add(List<TimelineEvent> events, TimelineEvent event, int limit) {
         events.add(event);
         if (events.size() > 2 * limit) {
             events.sort(NEWEST_FIRST);
@@ -175,55 +180,66 @@ public final class TimelineRoutes {
         }
     }
 
-    private static JsonObject json(ClusterEvents.ReportedEvent notified) {
+    private static TimelineEvent event(ClusterEvents.ReportedEvent notified) {
         ClusterEvent event = notified.event();
-        return new JsonObject()
-                .put(TIME, event.timeMs())
-                .put("kind", event.kind().name().toLowerCase(Locale.ROOT))
-                .put("server", event.server())
-                .put("seenBy", new JsonArray(List.copyOf(notified.seenBy())));
+        TimelineEvent.Server server = new TimelineEvent.Server(event.server(), List.copyOf(notified.seenBy()));
+        return new TimelineEvent(
+                event.timeMs(), event.kind().name().toLowerCase(Locale.ROOT), null, server, null, null, null);
     }
 
-    private static JsonObject json(ForcedRelease.Completed done) {
+    private static TimelineEvent event(ForcedRelease.Completed done) {
         ForcedRelease what = done.what();
-        return new JsonObject()
-                .put(TIME, done.timeMs())
-                .put("kind", "lock")
-                .put("path", what.order().path())
-                .put("name", LockInspector.name(what.order().path()))
-                .put("session", ApiJson.session(what.session()))
-                .put("owner", what.owner())
-                .put("held", what.held())
-                .put("author", what.order().author())
-                .put("reason", what.order().reason());
+        String path = what.order().path();
+        TimelineEvent.Lock lock = new TimelineEvent.Lock(
+                path,
+                LockInspector.name(path),
+                ApiJson.session(what.session()),
+                what.owner(),
+                what.held(),
+                what.order().reason());
+        return new TimelineEvent(done.timeMs(), "lock", what.order().author(), null, lock, null, null);
     }
 
     /** Lists releases with a few key names that the caller may read. Releases without any are omitted. */
-    private static Stream<JsonObject> releases(AuthenticatedCaller caller, DataTree tree, String namespace) {
+    private static Stream<TimelineEvent> releases(AuthenticatedCaller caller, DataTree tree, String namespace) {
         ReleaseStore releases = ReleaseStore.of(tree, namespace);
         return releases.before(releases.newest() + 1)
                 .filter(release -> !readable(caller, namespace, release).isEmpty())
                 .map(release -> {
                     List<String> keys = readable(caller, namespace, release);
-                    return new JsonObject()
-                            .put(TIME, release.timeMs())
-                            .put("kind", "release")
-                            .put("namespace", namespace)
-                            .put("number", release.number())
-                            .put("author", release.author())
-                            .put("comment", release.comment())
-                            .put("changed", keys.size())
-                            .put(
-                                    "keys",
-                                    new JsonArray(
-                                            keys.stream().limit(KEYS_NAMED).toList()));
+                    TimelineEvent.Keys changed = new TimelineEvent.Keys(
+                            namespace,
+                            release.number(),
+                            release.comment(),
+                            keys.size(),
+                            keys.stream().limit(KEYS_NAMED).toList());
+                    return new TimelineEvent(release.timeMs(), "release", release.author(), null, null, changed, null);
                 });
     }
 
-    private static Stream<JsonObject> grayEvents(AuthenticatedCaller caller, DataTree tree, String namespace) {
+    private static Stream<TimelineEvent> grayEvents(AuthenticatedCaller caller, DataTree tree, String namespace) {
         return new GrayHistoryJson(tree, namespace, caller)
                 .events(0, Long.MAX_VALUE)
-                .map(event -> new JsonObject(MessageType.members(event)).put("kind", "gray"));
+                .map(TimelineRoutes::event);
+    }
+
+    private static TimelineEvent event(GrayStep step) {
+        GrayOverview gray = step.gray();
+        return new TimelineEvent(
+                gray.timeMs(),
+                "gray",
+                gray.author(),
+                null,
+                null,
+                new TimelineEvent.Keys(gray.namespace(), gray.number(), gray.comment(), gray.changed(), gray.keys()),
+                new TimelineEvent.Gray(
+                        step.action(),
+                        step.zxid(),
+                        gray.audience(),
+                        step.previousAudience(),
+                        gray.priority(),
+                        gray.rollout(),
+                        step.release()));
     }
 
     private static List<String> readable(AuthenticatedCaller caller, String namespace, Release release) {

@@ -6,8 +6,8 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.config.EncodedValue;
 import io.latchkey.server.api.tree.CopyRequest;
 import io.latchkey.server.api.tree.CopyResponse;
 import io.latchkey.server.api.tree.WatcherList;
@@ -52,7 +52,6 @@ import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -162,12 +161,12 @@ public record TreeRoutes(HttpLoopContext loop) {
                 .sorted();
         Page<String> page = Page.of(children, limit, name -> name, name -> name);
         boolean whole = scope.of(path) == Visibility.ALL;
-        String text = data == null ? null : StrictText.utf8(data);
+        EncodedValue encoded = EncodedValue.of(data);
         return new ZnodeInfo(
                 path,
                 node.kind().name(),
-                data == null || text != null ? text : Base64.getEncoder().encodeToString(data),
-                data == null ? null : text == null ? "base64" : "utf-8",
+                encoded.value(),
+                encoded.encoding(),
                 describe(NodeVisibilityFilter.stat(scope, path, node)),
                 whole ? ApiJson.list(node.acl(), TreeRoutes::describe) : null,
                 whole ? countDescendants(node, 0) : null,

@@ -6,7 +6,6 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.TraceContext;
-import io.latchkey.zab.tree.Stat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -103,20 +102,5 @@ public final class ApiJson {
     public static JsonObject entry(ConfigKeyEntry entry, byte[] value) {
         JsonObject json = change(entry.key(), entry.newest()).put("bytes", value.length);
         return putBytes(json, "value", value);
-    }
-
-    public static JsonObject stat(Stat stat) {
-        return new JsonObject()
-                .put("czxid", zxid(stat.czxid()))
-                .put("mzxid", zxid(stat.mzxid()))
-                .put("pzxid", zxid(stat.pzxid()))
-                .put("ctime", stat.ctime())
-                .put("mtime", stat.mtime())
-                .put("version", stat.version())
-                .put("cversion", stat.cversion())
-                .put("aversion", stat.aversion())
-                .put("ephemeralOwner", session(stat.ephemeralOwner()))
-                .put("dataLength", stat.dataLength())
-                .put("numChildren", stat.numChildren());
     }
 }

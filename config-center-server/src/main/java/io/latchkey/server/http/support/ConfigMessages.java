@@ -60,8 +60,6 @@ public final class ConfigMessages {
     }
 
     public static ApprovalNames approval(Approval approval) {
-        boolean onlyRollout = approval.isOverridden() && !approval.bypassesReview();
-        return new ApprovalNames(
-                approval.draftedBy(), approval.approvedBy(), approval.overriddenBy(), onlyRollout ? false : null);
+        return approval.names();
     }
 }
