@@ -23,6 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code latchkey put} publishes exactly the value that the user typed, or nothing. */
 class PutValueTest {
+    private static final String WRITTEN = """
+            {"namespace": "jvm", "key": "flags", "version": 2, "kind": "PUT", "author": "", "comment": "",
+             "timeMs": 1, "zxid": "1", "changed": true}""";
+
     private record Published(String value, String comment) {}
 
     @TempDir
@@ -41,7 +45,8 @@ class PutValueTest {
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8),
                         comment == null ? "" : URLDecoder.decode(comment, StandardCharsets.UTF_8)));
             }
-            byte[] response = "{\"version\": 2}".getBytes(StandardCharsets.UTF_8);
+            byte[] response = (exchange.getRequestURI().getPath().endsWith("/settings") ? "{}" : WRITTEN)
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(200, response.length);
             exchange.getResponseBody().write(response);

@@ -348,7 +348,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
                 server.put(API + "fork/drafts/a?first=some", "2", "Authorization", admin),
                 400,
                 "bad-request",
-                "must be JSON");
+                "must be a JSON object");
         assertProblem(
                 server.put(API + "fork/drafts/a?first=%7B%7D", "2", "Authorization", admin),
                 400,
