@@ -96,7 +96,7 @@ public final class ElectCommand extends PrintingCommand {
                 LockedProcessRunner runs = new LockedProcessRunner(client, holding, this::printNote)) {
             return observe ? observe(client, runs) : campaign(client, runs);
         } catch (LatchkeyException e) {
-            throw LockFailures.unavailable(e);
+            throw LockFailures.unavailable(e, holding.usesTls());
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
@@ -115,7 +115,7 @@ public final class ElectCommand extends PrintingCommand {
                     return ExitCode.INTERRUPTED;
                 }
                 if (!rejoin || !(e.getCause() instanceof LatchkeyException failure)) {
-                    throw LockFailures.unavailable(e.getCause() == null ? e : e.getCause());
+                    throw LockFailures.unavailable(e.getCause() == null ? e : e.getCause(), holding.usesTls());
                 }
                 printNote(failure.getMessage() + "; rejoining the election");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

@@ -110,7 +110,7 @@ public final class LockCommand extends ClientCommand {
             timeout = timeout == null ? null : rest(timeout, beginNanos);
             return runHolding(client, runs);
         } catch (LatchkeyException e) {
-            throw LockFailures.unavailable(e);
+            throw LockFailures.unavailable(e, holding.usesTls());
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }

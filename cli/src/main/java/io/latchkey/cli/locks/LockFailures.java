@@ -1,45 +1,25 @@
 package io.latchkey.cli.locks;
 
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.ConnectionFailures;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.RejectionReason;
 
 /** Converts the failures of the Java client to command failures with advice. */
 final class LockFailures {
-    private static final String AUTHENTICATION_FAILED = "authentication failed";
-
     private LockFailures() {}
 
-    /** Describes a failed or lost connection. */
-    static CliException unavailable(Throwable cause) {
-        return isDenied(cause) ? notGranted(cause) : ofLastConnectionError(String.valueOf(cause.getMessage()));
-    }
-
-    /** The session reports its last connection error only as text, part of which comes from the JDK. */
-    private static CliException ofLastConnectionError(String reason) {
-        if (reason.contains(AUTHENTICATION_FAILED)) {
-            // The client reports a rejected reconnect as the last error of an outage.
-            String where = reason.substring(0, reason.indexOf(AUTHENTICATION_FAILED))
-                    .replaceFirst("(^|: )[^:]*; last error: ", "$1");
-            return new CliException(where + AUTHENTICATION_FAILED
-                    + ": the access token is unknown, revoked or expired, or the user name or password is incorrect;"
-                    + " use --token-file FILE, --user NAME or 'latchkey login'");
+    /** Describes a failed or lost connection. The client's message has the cause, and the advice names the options. */
+    static CliException unavailable(Throwable cause, boolean tls) {
+        if (isDenied(cause)) {
+            return notGranted(cause);
+        } else if (isRejected(cause, RejectionReason.AUTHENTICATION_FAILED)) {
+            return new CliException(cause.getMessage() + "; use --token-file FILE, --user NAME or 'latchkey login'");
         }
-        if (reason.contains(ConnectionFailures.REFUSED)) {
-            return new CliException(
-                    ExitCode.UNAVAILABLE, reason + ConnectionFailures.clientCertificateAdvice("client.tlsCa"));
-        }
-        String advice = reason.contains("TLS handshake failed")
-                ? ConnectionFailures.trustAdvice(reason)
-                : reason.contains("unknown host")
-                        ? "; check the host name in --server"
-                        : reason.contains("closed by the server")
-                                ? "; check that the cluster has a leader (latchkey status), that --server is a client"
-                                        + " port, and that --tls is set if it is the TLS port"
-                                : "; set the address with --server, or start a local server with bin/latchkey dev";
-        return new CliException(ExitCode.UNAVAILABLE, reason + advice);
+        String advice = tls
+                ? "; check that --server is a TLS client port, that --ca FILE has its CA, and that --cert FILE is signed by the CA in its client.tlsCa"
+                : "; check that --server is a client port (with --tls if it has TLS) and that the cluster has a leader (latchkey status), or start a local server with bin/latchkey dev";
+        return new CliException(ExitCode.UNAVAILABLE, cause.getMessage() + advice);
     }
 
     /** Describes a lock request that a reachable server rejected. */

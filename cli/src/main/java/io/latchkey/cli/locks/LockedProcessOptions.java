@@ -135,6 +135,10 @@ final class LockedProcessOptions {
         return options.build();
     }
 
+    boolean usesTls() {
+        return tls;
+    }
+
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }

@@ -20,9 +20,21 @@ class LockFailuresTest {
     }
 
     @Test
+    void only_the_rejection_reason_marks_a_failed_authentication() {
+        String text = "lock 'authentication failed': timed out";
+        assertThat(LockFailures.unavailable(new LockUnavailableException(text), false)
+                        .exitCode())
+                .isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(LockFailures.unavailable(
+                                new LockUnavailableException(text, null, RejectionReason.AUTHENTICATION_FAILED), false)
+                        .exitCode())
+                .isEqualTo(ExitCode.FAILED);
+    }
+
+    @Test
     void a_lock_that_is_named_like_an_error_code_is_not_reported_as_denied() {
-        CliException failure =
-                LockFailures.unavailable(new LockUnavailableException("lock NO_AUTH: timed out while disconnected"));
+        CliException failure = LockFailures.unavailable(
+                new LockUnavailableException("lock NO_AUTH: timed out while disconnected"), false);
         assertThat(failure.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     }
 }

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A framed connection. Confined to one event loop, on which its methods and callbacks run. */
 final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDecoder.Sink {
-    /** The reason reported for an orderly close by the peer. */
-    static final String CLOSED = "the connection was closed";
-
     private final Channel channel;
     /** The remote address, for logging. */
     final String remote;
@@ -52,15 +49,22 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
             if (each instanceof NotSslRecordException) {
                 return "the peer does not use TLS"; // The exception message contains untrusted bytes.
             }
-            if (each instanceof ClosedChannelException || isReset(each)) {
-                return CLOSED;
-            }
         }
-        return TlsHandshakeDiagnostics.describe(e);
+        return isClosedByPeer(e) ? "the connection was closed" : TlsHandshakeDiagnostics.describe(e);
     }
 
-    private static boolean isReset(Throwable e) {
-        return e instanceof IOException && String.valueOf(e.getMessage()).contains("Connection reset");
+    /** Like {@link #reason}, with the file of a certificate that the peer has rejected. */
+    static String explain(Throwable e, @Nullable ServerTls tls) {
+        return tls == null ? reason(e) : tls.explain(e, reason(e));
+    }
+
+    /** Java reports a reset only in the text of its exception. */
+    static boolean isClosedByPeer(@Nullable Throwable e) {
+        return e != null
+                && (e instanceof ClosedChannelException
+                        || (e instanceof IOException
+                                && String.valueOf(e.getMessage()).contains("Connection reset"))
+                        || isClosedByPeer(e.getCause()));
     }
 
     /** Replaces the listener, starting with the next frame, which may already be buffered. */
@@ -75,7 +79,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         try {
             decoder.feed(bytes, this);
         } catch (ProtocolException e) {
-            notifyLost(reason(e));
+            notifyLost(e);
         } finally {
             bytes.release();
         }
@@ -83,20 +87,20 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        notifyLost(CLOSED);
+        notifyLost(new ClosedChannelException());
         ctx.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        notifyLost(reason(cause));
+        notifyLost(cause);
     }
 
     /** Notifies the listener at most once. */
-    private void notifyLost(String reason) {
+    private void notifyLost(Throwable cause) {
         if (open) {
             destroy();
-            listener.onLost(reason);
+            listener.onLost(cause);
         }
     }
 
@@ -164,6 +168,6 @@ final class FrameSocket extends ChannelInboundHandlerAdapter implements FrameDec
         void onFrame(byte[] frame, boolean isStatus) throws ProtocolException;
 
         /** Called when the connection is lost without this side closing it. No calls follow. */
-        void onLost(String reason);
+        void onLost(Throwable cause);
     }
 }

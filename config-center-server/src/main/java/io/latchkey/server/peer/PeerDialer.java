@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +62,7 @@ final class PeerDialer {
             ActiveAlerts alerts,
             DuplicateServerIdDetector duplicateIds,
             RandomGenerator random,
-            @Nullable ServerTls tls) {
-        String explain(String reason) {
-            return tls == null ? reason : tls.explain(reason);
-        }
-    }
+            @Nullable ServerTls tls) {}
 
     /**
      * Starts dialing. The server with the higher ID dials slightly earlier, so that two servers rarely dial
@@ -148,7 +145,7 @@ final class PeerDialer {
     private void notConnected(PeerAddress address, Throwable failure) {
         String absent = unreachableReason(failure);
         if (absent == null) {
-            failed(address, FrameSocket.reason(failure));
+            failed(address, failure);
         } else {
             context.log()
                     .warnIfPersistent(
@@ -183,11 +180,12 @@ final class PeerDialer {
         dialLater();
     }
 
-    private void failed(PeerAddress address, String reason) {
+    private void failed(PeerAddress address, Throwable cause) {
         context.log()
                 .warn(
                         warningKey(),
-                        "handshake with server " + peer + " at " + address + " failed: " + context.explain(reason));
+                        "handshake with server " + peer + " at " + address + " failed: "
+                                + FrameSocket.explain(cause, context.tls()));
         dialLater();
     }
 
@@ -224,7 +222,7 @@ final class PeerDialer {
             int timeoutMs = config.timing().handshake();
             timeoutTimer = context.vertx().setTimer(timeoutMs, t -> {
                 socket.destroy();
-                onLost("the handshake timed out after " + timeoutMs + " ms");
+                onLost(new TimeoutException("the handshake timed out after " + timeoutMs + " ms"));
             });
             socket.send(HandshakeCodec.encode(hello));
         }
@@ -255,13 +253,13 @@ final class PeerDialer {
         }
 
         @Override
-        public void onLost(String reason) {
+        public void onLost(Throwable cause) {
             context.vertx().cancelTimer(timeoutTimer);
             attempt = null;
-            if (reason.equals(FrameSocket.CLOSED)) {
+            if (FrameSocket.isClosedByPeer(cause)) {
                 onRejected(address);
             } else {
-                failed(address, reason);
+                failed(address, cause);
             }
         }
 

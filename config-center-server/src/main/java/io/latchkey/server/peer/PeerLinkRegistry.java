@@ -192,8 +192,8 @@ final class PeerLinkRegistry {
                     }
 
                     @Override
-                    public void onLost(String reason) {
-                        remove(link, reason);
+                    public void onLost(Throwable cause) {
+                        remove(link, FrameSocket.reason(cause));
                     }
                 },
                 config.frameBytesMax(),

@@ -100,11 +100,6 @@ public final class VertxPeerTransport implements PeerTransport {
         return files == null ? null : ServerTls.load(files.port());
     }
 
-    private String explain(Throwable failure) {
-        String reason = FrameSocket.reason(failure);
-        return tls == null ? reason : tls.explain(reason);
-    }
-
     private void watchCertificates() {
         if (tls != null) {
             tls.watch(vertx, "peer");
@@ -280,7 +275,10 @@ public final class VertxPeerTransport implements PeerTransport {
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
         if (tls != null) {
             tls.configureServer(
-                            options, new InboundHandshakes(new HandshakeFailureLog("the peer", this::explain), null))
+                            options,
+                            new InboundHandshakes(
+                                    new HandshakeFailureLog("the peer", failure -> FrameSocket.explain(failure, tls)),
+                                    null))
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }
@@ -412,11 +410,11 @@ public final class VertxPeerTransport implements PeerTransport {
             }
 
             @Override
-            public void onLost(String reason) {
+            public void onLost(Throwable cause) {
                 leave();
                 // A peer that already has a link just closes the connection, as does a port probe.
-                if (hello != null || !reason.equals(FrameSocket.CLOSED)) {
-                    warn(reason);
+                if (hello != null || !FrameSocket.isClosedByPeer(cause)) {
+                    warn(FrameSocket.reason(cause));
                 }
             }
 

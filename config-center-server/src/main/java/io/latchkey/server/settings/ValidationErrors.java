@@ -31,7 +31,7 @@ final class ValidationErrors {
         String withoutPassword = given.text().replaceFirst("^(\\w+://)?[^/:]*:.*@", "$1...@");
         String shown = setting.secret() ? "the value" : "\"" + withoutPassword + "\"";
         boolean unit = !setting.secret() && given.text().matches("\\s*\\d+\\s*[A-Za-z]+\\s*");
-        String without = unit && setting.expected().startsWith("a whole number") ? ", without a unit" : "";
+        String without = unit && setting.kind().range() != null ? ", without a unit" : "";
         add(given.location() + ": " + shown + " must be " + setting.expected() + without + reason);
     }
 

@@ -200,8 +200,9 @@ public final class ServerTls {
     }
 
     /** Extends the reason for a failed connection with the file that holds the certificate in question. */
-    public String explain(String reason) {
-        return reason.contains(TlsHandshakeDiagnostics.LOCAL_CERTIFICATE_REJECTED)
+    public String explain(Throwable failure, String reason) {
+        return TlsHandshakeDiagnostics.diagnose(failure).kind()
+                        == TlsHandshakeDiagnostics.Kind.LOCAL_CERTIFICATE_REJECTED
                 ? reason + "; that certificate is in " + config.certificate().file()
                         + ends(expires(), Instant.ofEpochMilli(WallClock.nowMs()))
                                 .replaceFirst(" ", ", which ")
