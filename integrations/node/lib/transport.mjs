@@ -55,7 +55,9 @@ function parseResponse(server, status, location, text) {
   }
   if (status === 204 || (status < 400 && content && typeof content === "object")) return content;
   if (!String(content?.type).startsWith(PROBLEM_TYPE)) throw proxyError(server, status);
-  const unsupported = status === 405 || String(content.detail).startsWith("unknown field");
+  // Older servers have no code for an unknown field.
+  const reason = content.reason ?? (String(content.detail).startsWith("unknown field") ? "unknown-field" : "");
+  const unsupported = status === 405 || reason === "unknown-field";
   const message = `${server}: ${content.detail ?? `HTTP ${status}`}${unsupported ? UPGRADE_ADVICE : ""}`;
   const kind = content.type.slice(PROBLEM_TYPE.length);
   if (status >= 500 || status === 429) {

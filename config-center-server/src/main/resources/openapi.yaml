@@ -4268,7 +4268,7 @@ components:
         detail: {type: string, description: The cause of the error and how to fix it}
         version: {type: integer, description: "With 412: the key's current version, or 0 if it does not exist"}
         permission: {type: string, description: "With not-allowed: the permission that the operation requires, such as `read server`"}
-        reason: {type: string, description: "With sign-in-required, if the credential became invalid during the request: `expired`, `revoked` or `authentication-enabled`. With not-found: `unknown-path` means that the server has no such endpoint"}
+        reason: {type: string, description: "With sign-in-required: `no-credentials`, or, if the credential became invalid during the request, `expired`, `revoked` or `authentication-enabled`. With bad-request: `unknown-field` for a field of the body that the server does not support. With not-found: `unknown-path` means that the server has no such endpoint"}
         keyFile: {type: string, description: "With 401: the path of the generated admin key file on the server"}
         holder: {$ref: "#/components/schemas/LockPlace", description: "With held: the first lock holder"}
         waiting: {type: integer, description: "With held: the number of waiters"}

@@ -122,7 +122,9 @@ class StatusTest {
                     .doesNotContain("latchkey dev");
 
             first.createContext("/wrong", exchange -> {
-                byte[] problem = "{\"type\": \"urn:latchkey:problem:not-found\"}".getBytes(StandardCharsets.UTF_8);
+                byte[] problem =
+                        "{\"type\": \"urn:latchkey:problem:not-found\", \"title\": \"\", \"status\": 404, \"detail\": \"\"}"
+                                .getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(404, problem.length);
                 exchange.getResponseBody().write(problem);
                 exchange.close();

@@ -3,6 +3,7 @@ package io.latchkey.cli.support;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient.Exchange;
+import io.latchkey.server.api.problem.Problem;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -163,18 +164,18 @@ final class ApiTransport {
             try {
                 HttpResponse<String> response = exchange.send(http, request, wait);
                 onResponse.accept(response.headers());
-                JsonNode content = parse(node, response);
                 if (response.statusCode() / 100 == 2) {
+                    JsonNode content = parse(node, response);
                     responding = this.nodes.indexOf(node);
                     return content;
                 }
-                error = ProblemResponses.toFailure(node, response.statusCode(), content);
+                Problem problem = ProblemResponses.parse(response.body());
+                error = ProblemResponses.toFailure(node, response.statusCode(), problem);
                 if (call.method().equals("GET")) {
                     error = ProblemResponses.asUsageError(error);
                 }
-                String type = content.path("type").asText().replaceFirst(".*:", "");
-                if (isDeclined(type, response.request())) {
-                    electing |= type.equals(NOT_SERVING);
+                if (problem != null && isDeclined(problem, response.request())) {
+                    electing |= problem.is(NOT_SERVING);
                     declined = declined == null ? error : declined;
                     continue;
                 }
@@ -218,9 +219,9 @@ final class ApiTransport {
     }
 
     /** Admin keys differ between servers, and a new server accepts no other credential until it has synchronized. */
-    private static boolean isDeclined(String problemType, HttpRequest request) {
-        return DECLINED.contains(problemType)
-                || (problemType.equals("admin-key-required")
+    private static boolean isDeclined(Problem problem, HttpRequest request) {
+        return DECLINED.stream().anyMatch(problem::is)
+                || (problem.is("admin-key-required")
                         && request.headers().firstValue("Authorization").isPresent());
     }
 

@@ -8,17 +8,13 @@ public final class AuthenticationRequiredException extends AccessDeniedException
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** Starts the response to a request without credentials. */
-    private static final String NO_CREDENTIALS = "authentication required";
-
     private final URI node;
     private final String detail;
 
     /** Appends advice to the server's message. */
     AuthenticationRequiredException(URI node, String detail, String keyFile) {
         super(
-                (detail.startsWith(NO_CREDENTIALS) ? NO_CREDENTIALS : detail) + "; run 'latchkey login --api " + node
-                        + "', or pass --token-file FILE or --user NAME",
+                detail + "; run 'latchkey login --api " + node + "', or pass --token-file FILE or --user NAME",
                 node,
                 keyFile);
         this.node = node;

@@ -3,6 +3,7 @@ package io.latchkey.cli.support;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
+import io.latchkey.server.api.problem.Problem;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -177,16 +178,8 @@ public final class ChangeStream {
         }
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8), body -> {
-                    throw toFailure(requested, status, body);
+                    throw ProblemResponses.toFailure(requested, status, ProblemResponses.parse(body));
                 });
-    }
-
-    private static CliException toFailure(URI requested, int status, String body) {
-        try {
-            return ProblemResponses.toFailure(requested, status, Json.parse(body));
-        } catch (JsonProcessingException e) {
-            return ProblemResponses.toFailure(requested, status, ApiClient.object());
-        }
     }
 
     /** Delivers events. Returns why the stream ended, or null if the consumer stopped. */
@@ -211,7 +204,7 @@ public final class ChangeStream {
             Event event = parser.accept(line);
             lastId = parser.lastId().isEmpty() ? lastId : parser.lastId();
             if (event != null && event.type().equals(ACCESS_DENIED)) {
-                return denial(content(event));
+                return denial(content(event, Problem.class));
             } else if (event != null || !parser.lastId().isEmpty()) {
                 pauseMillis = PAUSE_MILLIS_MIN;
                 if (stalled) {
@@ -239,10 +232,10 @@ public final class ChangeStream {
     }
 
     /** Describes a denial that a later connection may overcome. Throws for a revoked credential, which is final. */
-    private String denial(JsonNode problem) throws InterruptedException {
-        int status = problem.path("status").asInt();
+    private String denial(Problem problem) throws InterruptedException {
+        int status = problem.status();
         CliException failure = ProblemResponses.toFailure(transport.nodes.get(node), status, problem);
-        InvalidationReason reason = InvalidationReason.of(problem);
+        InvalidationReason reason = InvalidationReason.of(problem.reason());
         boolean renewable = authenticator.needsNewToken(failure);
         if (renewable && hasNewToken(true)) {
             return NEW_TOKEN;

@@ -1,6 +1,6 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
 /** Why a server ended a request whose credential it had accepted. */
 enum InvalidationReason {
@@ -10,11 +10,11 @@ enum InvalidationReason {
     /** Also stands for a reason that this version does not know. */
     REVOKED;
 
-    static InvalidationReason of(JsonNode problem) {
-        return switch (problem.path("reason").asText()) {
+    static InvalidationReason of(@Nullable String code) {
+        return switch (code) {
             case "expired" -> EXPIRED;
             case "authentication-enabled" -> AUTHENTICATION_ENABLED;
-            default -> REVOKED;
+            case null, default -> REVOKED;
         };
     }
 }

@@ -1,35 +1,44 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.latchkey.server.api.problem.Problem;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the error responses of the HTTP API to command failures. */
 public final class ProblemResponses {
     private ProblemResponses() {}
 
-    /** Converts an RFC 9457 problem to a command failure. */
-    static CliException toFailure(URI node, int status, JsonNode problem) {
-        if (!problem.path("type").asText().startsWith("urn:latchkey:problem:")) {
+    /** Returns the problem in an error response, or null if it has none of Latchkey's. */
+    static @Nullable Problem parse(String body) {
+        try {
+            Problem problem = Json.bind(Json.parse(body), Problem.class);
+            return problem.type().startsWith(Problem.TYPE_PREFIX) ? problem : null;
+        } catch (JsonProcessingException | CliException e) {
+            return null;
+        }
+    }
+
+    /** Converts an error response to a command failure. */
+    static CliException toFailure(URI node, int status, @Nullable Problem problem) {
+        if (problem == null) {
             return new ProxyResponseException(node, status);
         }
-        String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
-        if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
-            return new AuthenticationRequiredException(
-                    node, detail, problem.path("keyFile").asText());
-        } else if (status == 401) {
-            // Remove the advice that applies only to raw HTTP requests.
-            String notified = detail.replace(": send it as Authorization: Bearer KEY, or ", ": ");
-            return new AccessDeniedException(
-                    notified, node, problem.path("keyFile").asText());
-        }
-        if (status == 403) {
+        String detail = problem.detail();
+        if (status == 401) {
+            String keyFile = problem.extension() instanceof Problem.AdminKeyFile(String path) ? path : "";
+            // The server's advice for a request without credentials addresses all kinds of clients.
+            String cause = Problem.NO_CREDENTIALS.equals(problem.reason()) ? "authentication required" : detail;
+            return problem.is("sign-in-required")
+                    ? new AuthenticationRequiredException(node, cause, keyFile)
+                    : new AccessDeniedException(detail, node, keyFile);
+        } else if (status == 403) {
             return new AccessDeniedException(detail);
+        } else if (problem.extension() instanceof Problem.LongestLifetime(long longestMs)) {
+            return tokenOutlivesParent(longestMs);
         }
-        if (problem.has("longestMs")) {
-            return tokenOutlivesParent(problem.path("longestMs").asLong());
-        }
-        boolean otherScheme = problem.path("type").asText().endsWith(":other-scheme");
+        boolean otherScheme = problem.is("other-scheme");
         int exitCode = switch (otherScheme ? 503 : status) {
             case 404, 410 -> ExitCode.NOT_FOUND;
             case 409, 412, 428 -> ExitCode.CONFLICT;

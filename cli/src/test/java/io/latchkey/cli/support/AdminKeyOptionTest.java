@@ -2,7 +2,6 @@ package io.latchkey.cli.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
@@ -14,7 +13,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +28,13 @@ import picocli.CommandLine;
 
 /** Tests which commands send the admin key, using a stub server that records each request. */
 class AdminKeyOptionTest {
+    /** The fields of all responses that the commands read. */
     private static final String LOCK = """
-            {"locks": [{"path": "/locks/a", "held": 1, "holders": [{"entry": "x", "token": "1", "owner": "o"}]}],
+            {"total": 1, "complete": true, "nowMs": 1, "knownSinceMs": 1, "deadlocks": 0, "certainDeadlocks": 0,
+             "locks": [{"path": "/locks/a", "name": "a", "kind": "LOCK", "held": 1, "waiting": 0, "queue": [], "holders": [
+              {"entry": "x", "mode": "MUTEX", "session": "0x1", "token": "1", "sinceMs": 1, "owner": "o"}]}],
+             "path": "/locks/a", "name": "a", "entry": "x", "token": "1", "session": "0x1", "owner": "o", "held": true,
+             "author": "", "from": "", "reason": "", "timeMs": 1, "sessionClosed": false, "otherHolders": 0,
              "leader": 1, "epoch": 1, "version": 0, "zxid": "0", "changing": false, "members": [
               {"serverId": 1, "kind": "VOTER", "role": "LEADING", "state": "up", "signInRequired": false},
               {"serverId": 4, "kind": "VOTER", "role": "FOLLOWING", "state": "up", "signInRequired": false},
@@ -66,7 +69,8 @@ class AdminKeyOptionTest {
                 + exchange.getRequestHeaders().getOrDefault("Latchkey-Author", List.of()));
         boolean rejects = keyFile != null && !exchange.getRequestHeaders().containsKey("Authorization");
         String text = rejects
-                ? "{\"type\": \"" + type + "\", \"detail\": \"no key\", \"keyFile\": \"" + keyFile + "\"}"
+                ? "{\"type\": \"" + type + "\", \"title\": \"\", \"status\": 0, \"detail\": \"no key\", \"keyFile\": \""
+                        + keyFile + "\"}"
                 : LOCK;
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(rejects ? 401 : 200, body.length);
@@ -141,19 +145,6 @@ class AdminKeyOptionTest {
         Files.writeString(file, key + "\n");
         assertThat(run(environment, "leader", "transfer").exitCode()).isZero();
         assertThat(sent.get(5)).contains("[Bearer " + key + "]");
-    }
-
-    /** The server's message also addresses users who send HTTP requests directly. */
-    @Test
-    void missing_admin_key_error_names_the_option_and_omits_the_header() {
-        JsonNode problem = Json.mapper()
-                .createObjectNode()
-                .put("type", type)
-                .put(
-                        "detail",
-                        "requires the admin key: send it as Authorization: Bearer KEY, or give" + " --admin-key-file");
-        assertThat(ProblemResponses.toFailure(URI.create("http://localhost:8080"), 401, problem))
-                .hasMessage("requires the admin key: give --admin-key-file");
     }
 
     @Test

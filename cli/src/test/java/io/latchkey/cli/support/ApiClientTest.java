@@ -37,7 +37,8 @@ class ApiClientTest {
     private HttpServer failing;
     private HttpServer healthy;
     private volatile int status;
-    private volatile String responseBody = "{\"type\": \"urn:latchkey:problem:any\", \"detail\": \"not now\"}";
+    private volatile String responseBody =
+            "{\"type\": \"urn:latchkey:problem:any\", \"title\": \"\", \"status\": 0, \"detail\": \"not now\"}";
 
     @BeforeEach
     void start() throws IOException {
@@ -108,7 +109,8 @@ class ApiClientTest {
     @Test
     void tls_required_response_fails_over_or_is_reported_as_unavailable() throws InterruptedException {
         status = 400;
-        responseBody = "{\"type\": \"urn:latchkey:problem:other-scheme\", \"detail\": \"this port requires TLS\"}";
+        responseBody =
+                "{\"type\": \"urn:latchkey:problem:other-scheme\", \"title\": \"\", \"status\": 0, \"detail\": \"this port requires TLS\"}";
         assertThat(client().get("/locks")).isEmpty();
         assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
                 .hasMessage(uri(failing) + ": this port requires TLS")
@@ -169,7 +171,8 @@ class ApiClientTest {
 
     private void respondWithProblem(int code, String type) {
         status = code;
-        responseBody = "{\"type\": \"urn:latchkey:problem:" + type + "\", \"detail\": \"not now\"}";
+        responseBody = "{\"type\": \"urn:latchkey:problem:" + type
+                + "\", \"title\": \"\", \"status\": 0, \"detail\": \"not now\"}";
     }
 
     @ParameterizedTest

@@ -15,7 +15,6 @@ class InvalidationReasonTest {
     @ParameterizedTest
     @EnumSource(Invalidation.class)
     void every_code_of_the_server_has_its_reason(Invalidation sent) {
-        assertThat(InvalidationReason.of(ApiClient.object().put("reason", sent.code())))
-                .isEqualTo(expected(sent));
+        assertThat(InvalidationReason.of(sent.code())).isEqualTo(expected(sent));
     }
 }

@@ -18,7 +18,10 @@ public @interface JsonField {
     /** Omits false, 0 and an empty string, list or map, and reads an absent field as that value. */
     boolean omitEmpty() default false;
 
-    /** Merges the fields of this record into its parent. If nullable, it is null when all of them are absent. */
+    /**
+     * Merges the fields of this record into its parent. If nullable, it is null when all of them are absent. For a sealed
+     * interface, the fields that are present select the record.
+     */
     boolean inline() default false;
 
     /** Marks the list that continues on the next page. */

@@ -46,8 +46,11 @@ public final class MessageReader {
         if (isRequest && !(type.getAnnotation(Message.class) instanceof Message m && m.ignoresUnknown())) {
             for (Object name : members.keySet()) {
                 if (!message.fields().containsKey(String.valueOf(name))) {
-                    throw new InvalidMessageException("unknown field \"" + name + "\": supported fields are "
-                            + String.join(", ", new TreeSet<>(message.fields().keySet())) + location(path.size()));
+                    throw new InvalidMessageException(
+                            "unknown field \"" + name + "\": supported fields are "
+                                    + String.join(
+                                            ", ", new TreeSet<>(message.fields().keySet())) + location(path.size()),
+                            "unknown-field");
                 }
             }
         }
@@ -59,10 +62,7 @@ public final class MessageReader {
         for (int i = 0; i < arguments.length; i++) {
             Field field = message.components().get(i);
             if (field.options().inline()) {
-                MessageType part = MessageType.of((Class<?>) field.type());
-                boolean absent =
-                        field.nullable() && Collections.disjoint(part.fields().keySet(), members.keySet());
-                arguments[i] = absent ? null : create(members, part);
+                arguments[i] = inlined(members, field);
             } else {
                 path.add(field.name());
                 arguments[i] = field(members, field);
@@ -70,6 +70,18 @@ public final class MessageReader {
             }
         }
         return message.create(arguments);
+    }
+
+    private @Nullable Object inlined(Map<?, ?> members, Field field) {
+        for (Class<?> alternative : field.alternatives()) {
+            MessageType part = MessageType.of(alternative);
+            if (!Collections.disjoint(part.fields().keySet(), members.keySet())) {
+                return create(members, part);
+            }
+        }
+        return field.nullable()
+                ? null
+                : create(members, MessageType.of(field.alternatives().getFirst()));
     }
 
     private @Nullable Object field(Map<?, ?> members, Field field) {

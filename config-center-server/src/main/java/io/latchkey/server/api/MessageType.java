@@ -31,6 +31,14 @@ public final class MessageType {
         public boolean isRequired() {
             return !nullable && !options.omitEmpty();
         }
+
+        /** Returns the records that this inlined component can have. */
+        public List<Class<?>> alternatives() {
+            Class<?> declared = accessor.getReturnType();
+            return declared.isSealed()
+                    ? List.of(declared.getPermittedSubclasses())
+                    : declared.isRecord() ? List.of(declared) : List.of();
+        }
     }
 
     /** Supplies the options of a component without the annotation. */
@@ -57,8 +65,8 @@ public final class MessageType {
             components.add(field);
             if (!options.inline()) {
                 fields.put(field.name(), field);
-            } else if (component.getType().isRecord()) {
-                fields.putAll(of(component.getType()).fields);
+            } else {
+                field.alternatives().forEach(part -> fields.putAll(of(part).fields));
             }
         }
         try {

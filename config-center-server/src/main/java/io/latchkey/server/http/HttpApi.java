@@ -18,6 +18,7 @@ import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpReadTracker;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.replica.LocalTreeView;
@@ -188,7 +189,7 @@ public final class HttpApi {
                     tls
                             ? "this port requires TLS; use an https:// URL"
                             : "TLS is not enabled on this port; use an http:// URL");
-            String body = problem.toJson().encode();
+            String body = JsonEncoder.encode(problem.problem()).toString();
             return ("HTTP/1.1 400 Bad Request\r\nContent-Type: " + ProblemException.CONTENT_TYPE
                             + "\r\nContent-Length: " + body.length() + "\r\nConnection: close\r\n\r\n" + body)
                     .getBytes(StandardCharsets.US_ASCII);

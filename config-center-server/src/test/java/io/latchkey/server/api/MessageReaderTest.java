@@ -3,6 +3,7 @@ package io.latchkey.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.server.api.problem.Problem;
 import io.latchkey.server.http.support.JsonEncoder;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -72,6 +73,14 @@ class MessageReaderTest {
         assertThatThrownBy(() -> MessageReader.request(parse(json), Sample.class))
                 .isInstanceOf(InvalidMessageException.class)
                 .hasMessage(message);
+    }
+
+    @Test
+    void present_fields_select_the_alternative_of_a_sealed_component() {
+        Problem held = new Problem("t", "", 409, "", null, new Problem.Held(null, 2));
+
+        assertThat(MessageReader.response(new JsonObject(JsonEncoder.encode(held)).getMap(), Problem.class))
+                .isEqualTo(held);
     }
 
     @Test

@@ -184,7 +184,9 @@ class OpenApiMessagesTest {
         for (Field field : MessageType.of(type).components()) {
             String where = type.getSimpleName() + "." + field.name();
             if (field.options().inline()) {
-                compareFields((Class<?>) field.type(), schema, request, optional || field.nullable());
+                boolean mayBeAbsent =
+                        optional || field.nullable() || field.alternatives().size() > 1;
+                field.alternatives().forEach(part -> compareFields(part, schema, request, mayBeAbsent));
                 continue;
             } else if (!schema.properties.containsKey(field.name())) {
                 mismatches.add(where + " is not documented");

@@ -3,6 +3,7 @@ package io.latchkey.server.http.config;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -54,7 +55,7 @@ public final class EventFrames {
     /** Returns the last frame of a stream whose caller has lost read permission. */
     public static Buffer accessDenied(ProblemException problem) {
         return Buffer.buffer("event: refused\ndata: ")
-                .appendBuffer(problem.toJson().toBuffer())
+                .appendBuffer(JsonEncoder.encode(problem.problem()))
                 .appendString("\n\n");
     }
 

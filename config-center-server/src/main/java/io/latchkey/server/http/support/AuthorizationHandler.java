@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.api.problem.Problem;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.account.CredentialBindings;
@@ -297,7 +298,8 @@ public final class AuthorizationHandler {
         AccessPolicy policy = credentials.policy();
         if (identity.kind() == Identity.IdentityType.NOBODY || !policy.isValid(identity, loop.wallClockMs())) {
             throw ProblemException.unauthenticated(
-                    "authentication required: use an access token, 'latchkey login' or the sign-in page");
+                            "authentication required: use an access token, 'latchkey login' or the sign-in page")
+                    .withReason(Problem.NO_CREDENTIALS);
         }
         RequiredPermission need = endpoint.permission();
         if (need.kind() == RequiredPermission.Coverage.SIGNED_IN) {

@@ -3,9 +3,9 @@ package io.latchkey.server.http.support;
 import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.api.InvalidMessageException;
 import io.latchkey.server.api.locks.LockPlace;
+import io.latchkey.server.api.problem.Problem;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.replica.NotServingException;
@@ -14,10 +14,7 @@ import io.latchkey.server.replica.ReadOnlyException;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.authz.Invalidation;
 import io.latchkey.server.security.authz.Permission;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.HttpException;
-import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,28 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class ProblemException extends RuntimeException {
     public static final String CONTENT_TYPE = "application/problem+json";
 
-    private static final String TYPE_PREFIX = "urn:latchkey:problem:";
     private static final long serialVersionUID = 1;
     private static final Logger log = LoggerFactory.getLogger(ProblemException.class);
 
-    private final int status;
-    private final String type;
-    private final String title;
-    private final transient Map<String, Object> more;
+    private final transient Problem problem;
 
-    /**
-     * @param status the HTTP status code
-     * @param type a stable, machine-readable name
-     * @param title a human-readable summary of the type
-     * @param detail the specific error and its fix
-     * @param more extension members
-     */
-    private ProblemException(int status, String type, String title, String detail, Map<String, Object> more) {
-        super(detail, null, false, false);
-        this.status = status;
-        this.type = type;
-        this.title = title;
-        this.more = more;
+    private ProblemException(Problem problem) {
+        super(problem.detail(), null, false, false);
+        this.problem = problem;
     }
 
     /**
@@ -59,7 +42,8 @@ public final class ProblemException extends RuntimeException {
     public static ProblemException of(Throwable failure, boolean writing) {
         return switch (failure) {
             case ProblemException rejection -> rejection;
-            case InvalidMessageException _ -> badRequest(String.valueOf(failure.getMessage()));
+            case InvalidMessageException invalid ->
+                badRequest(String.valueOf(failure.getMessage())).withReason(invalid.reason());
             case ConfigWriteException rejection -> of(rejection);
             case AccessChangeException rejection
             when rejection.isMissing() -> notFound(String.valueOf(failure.getMessage()));
@@ -97,26 +81,18 @@ public final class ProblemException extends RuntimeException {
             case NAMESPACE_EXISTS -> of(412, "exists-already", "Already exists", detail);
             case TOO_CONTENDED -> overloaded(detail);
             case TOO_LARGE -> tooLarge(detail);
-            case CHANGED_SINCE -> {
-                JsonArray keys = ApiJson.array(
-                        rejection.conflicts(),
-                        conflict -> new JsonObject().put("key", conflict.key()).put("version", conflict.version()));
-                yield new ProblemException(
-                        409, "changed-since", "Concurrent modification", detail, Map.of("keys", keys));
-            }
+            case CHANGED_SINCE ->
+                of(409, "changed-since", "Concurrent modification", detail)
+                        .with(new Problem.ChangedKeys(ApiJson.list(
+                                rejection.conflicts(),
+                                conflict -> new Problem.ChangedKey(conflict.key(), conflict.version()))));
             case HISTORY_GONE -> of(410, "history-gone", "History no longer available", detail);
             case REVIEW_NEEDED -> of(409, "review-needed", "Review required", detail);
             case ROLLOUT_NEEDED -> of(409, "rollout-required", "Rollout required", detail);
             case CANARY_REFUSED -> of(409, "canary-refused", "Rejected by a canary", detail);
-            case MALFORMED -> {
-                JsonArray findings = ApiJson.array(rejection.findings(), ValidationIssue::json);
-                yield new ProblemException(
-                        422,
-                        "malformed",
-                        "Value does not match its declared format",
-                        detail,
-                        Map.of("findings", findings));
-            }
+            case MALFORMED ->
+                of(422, "malformed", "Value does not match its declared format", detail)
+                        .with(new Problem.InvalidValues(ConfigMessages.findings(rejection.findings())));
         };
     }
 
@@ -128,16 +104,26 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Distinguishes the causes of one type, which released clients must keep receiving. */
-    ProblemException withReason(String reason) {
-        return new ProblemException(status, type, title, detail(), Map.of("reason", reason));
+    ProblemException withReason(@Nullable String reason) {
+        return new ProblemException(
+                new Problem(problem.type(), problem.title(), status(), detail(), reason, problem.extension()));
+    }
+
+    private ProblemException with(Problem.Extension extension) {
+        return new ProblemException(
+                new Problem(problem.type(), problem.title(), status(), detail(), problem.reason(), extension));
+    }
+
+    public Problem problem() {
+        return problem;
     }
 
     public int status() {
-        return status;
+        return problem.status();
     }
 
     public String detail() {
-        return String.valueOf(getMessage());
+        return problem.detail();
     }
 
     public static ProblemException badRequest(String detail) {
@@ -168,12 +154,7 @@ public final class ProblemException extends RuntimeException {
     ProblemException withAdminKeyHint(AdminKey key) {
         return key.file() == null
                 ? this
-                : new ProblemException(
-                        status,
-                        type,
-                        title,
-                        detail(),
-                        Map.of("keyFile", key.file().toString()));
+                : with(new Problem.AdminKeyFile(key.file().toString()));
     }
 
     /** The request has no valid credentials. */
@@ -183,8 +164,7 @@ public final class ProblemException extends RuntimeException {
 
     /** The credential became invalid during the request. */
     static ProblemException invalidated(Invalidation reason) {
-        return new ProblemException(
-                401, "sign-in-required", "Authentication required", reason.message(), Map.of("reason", reason.code()));
+        return unauthenticated(reason.message()).withReason(reason.code());
     }
 
     /** The caller is authenticated but lacks the permission. */
@@ -193,8 +173,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     static ProblemException lacksPermission(Permission permission, String detail) {
-        return new ProblemException(
-                403, "not-allowed", "Permission denied", detail, Map.of("permission", permission.toString()));
+        return notAllowed(detail).with(new Problem.MissingPermission(permission.toString()));
     }
 
     /** An authenticated user supplied a wrong old password. */
@@ -228,20 +207,14 @@ public final class ProblemException extends RuntimeException {
 
     /** @param longestMs the maximum lifetime of a token created by this caller */
     public static ProblemException outlivesCreator(long longestMs) {
-        return new ProblemException(
-                409,
-                "conflict",
-                "Conflict with the current state",
-                "a token must not outlive the token that creates it; set \"expiresInMs\" to at most " + longestMs
-                        + ", or omit it",
-                Map.of("longestMs", longestMs));
+        return conflict("a token must not outlive the token that creates it; set \"expiresInMs\" to at most "
+                        + longestMs + ", or omit it")
+                .with(new Problem.LongestLifetime(longestMs));
     }
 
     /** @param holder the lock holder as shown in lock lists, or null if the lock was just released */
     public static ProblemException lockHeld(String detail, @Nullable LockPlace holder, int waiting) {
-        Map<String, Object> more =
-                holder == null ? Map.of("waiting", waiting) : Map.of("holder", holder, "waiting", waiting);
-        return new ProblemException(409, "held", "Lock is held", detail, more);
+        return of(409, "held", "Lock is held", detail).with(new Problem.Held(holder, waiting));
     }
 
     public static ProblemException wrongToken(String detail) {
@@ -262,8 +235,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     public static ProblemException preconditionFailed(String detail, int presentVersion) {
-        return new ProblemException(
-                412, "version-mismatch", "Version mismatch", detail, Map.of("version", presentVersion));
+        return of(412, "version-mismatch", "Version mismatch", detail).with(new Problem.CurrentVersion(presentVersion));
     }
 
     public static ProblemException tooLarge(String detail) {
@@ -312,7 +284,7 @@ public final class ProblemException extends RuntimeException {
     }
 
     public static boolean isUnreadableFile(Throwable failure) {
-        return failure instanceof ProblemException problem && problem.status == 500 && problem.type.equals("malformed");
+        return failure instanceof ProblemException thrown && thrown.status() == 500 && thrown.problem.is("malformed");
     }
 
     public static ProblemException overloaded(String detail) {
@@ -331,25 +303,20 @@ public final class ProblemException extends RuntimeException {
     /** @param cluster the remote cluster that the request was sent to */
     public static ProblemException fromRemoteCluster(
             String cluster, int status, String type, String title, String detail) {
-        return new ProblemException(status, type, title, detail, Map.of("cluster", cluster));
+        return of(status, type, title, detail).with(new Problem.RemoteCluster(cluster));
     }
 
+    /**
+     * @param type a stable, machine-readable name
+     * @param title a human-readable summary of the type
+     * @param detail the specific error and its fix
+     */
     private static ProblemException of(int status, String type, String title, String detail) {
-        return new ProblemException(status, type, title, detail, Map.of());
+        return new ProblemException(new Problem(Problem.TYPE_PREFIX + type, title, status, detail, null, null));
     }
 
     /** Returns whether a retry may succeed. */
     public boolean isRetryable() {
-        return status == 503;
-    }
-
-    public JsonObject toJson() {
-        JsonObject json = new JsonObject()
-                .put("type", TYPE_PREFIX + type)
-                .put("title", title)
-                .put("status", status)
-                .put("detail", detail());
-        more.forEach(json::put);
-        return json;
+        return status() == 503;
     }
 }

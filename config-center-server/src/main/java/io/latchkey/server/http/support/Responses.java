@@ -86,6 +86,6 @@ public final class Responses {
             response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
         }
         response.setStatusCode(problem.status()).putHeader("Content-Type", ProblemException.CONTENT_TYPE);
-        end(context, JsonEncoder.encode(problem.toJson()), true);
+        end(context, JsonEncoder.encode(problem.problem()), true);
     }
 }
