@@ -46,7 +46,7 @@ class WritePrioritiesTest {
             assertThat(submit(create("/latchkey/" + directory, CreateMode.PERSISTENT, 0)))
                     .isTrue();
         }
-        for (String path : List.of("/b", "/c", "/locks/mail", "/locks/mail/a", "/locks/pay", "/locks/pay/a")) {
+        for (String path : List.of("/b", "/locks/mail", "/locks/mail/a", "/locks/pay", "/locks/pay/a")) {
             submit(create(path, CreateMode.PERSISTENT, 0));
         }
         max = tree.memoryBytes();
@@ -110,12 +110,13 @@ class WritePrioritiesTest {
     }
 
     @Test
-    void new_leaders_grant_new_allowances_only_up_to_the_ceiling() {
+    void leak_that_outlasts_many_leaders_leaves_room_for_others() {
         for (int leader = 0; leader < 10; leader++) {
             limit = newLeader();
             floodData("/b");
         }
-        assertThat(percentUsed()).isBetween(109L, 110L);
+        assertThat(percentUsed()).isBetween(108L, 109L);
+        assertThat(floodData("/a")).isPositive();
     }
 
     @Test
@@ -192,7 +193,6 @@ class WritePrioritiesTest {
     void flood_of_one_write_class_leaves_capacity_for_higher_priority_classes() {
         setUsage(109);
         assertThat(floodData("/b")).isPositive();
-        assertThat(floodData("/c")).isZero();
         assertThat(floodData("/latchkey/history")).isPositive();
         assertThat(floodLocks("/locks/pay/a")).isPositive();
         flood(i -> new Request.OpenSession(SESSION + 1 + i, new byte[16], 10_000));

@@ -55,7 +55,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An embedded leader and its follower, with all adapters, a virtual clock, a small data limit and an in-memory journal. */
@@ -66,9 +65,8 @@ final class ModelServer implements AutoCloseable {
     private static final long HEAP_BYTES = 8 << 20;
     private static final long RESTORE_MS = 120_000;
 
-    /** Enough consumers to reach the ceiling of ordinary writes, so that the namespaces cannot use their allowances. */
-    private static final List<String> BALLAST =
-            IntStream.range(0, 7).mapToObj(i -> "/ballast" + i).toList();
+    /** Only the ceiling stops the server's own records, so the second leaves no allowance to the namespaces. */
+    private static final List<String> BALLAST = List.of("/ballast", "/latchkey/ballast");
 
     private static final int BALLAST_BYTES_MAX = 200_000;
 
@@ -242,11 +240,11 @@ final class ModelServer implements AutoCloseable {
 
     /** Stores ever smaller znodes until even an empty one is rejected. */
     void fill() {
-        BALLAST.forEach(root -> submit(new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT)));
         BALLAST.forEach(this::fill);
     }
 
     private void fill(String root) {
+        submit(new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT));
         for (int bytes = BALLAST_BYTES_MAX; bytes > 0; bytes /= 8) {
             Request create =
                     new Request.Create(root + "/", new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);

@@ -17,6 +17,9 @@ public final class DataLimit {
     /** Counting starts this far below the limit, so that a consumer that fills the cluster alone stops at the limit. */
     private static final int ALLOWANCE_PERCENT = 2;
 
+    /** Near a ceiling, an allowance is at most this part of the room, so that many floods still leave some for the others. */
+    private static final int ROOM_PARTS = 4;
+
     /** What locks, and separately cleanup, may use when a smaller heap has left the data above their ceiling. */
     private static final int GUARANTEED_PERCENT = 5;
 
@@ -59,21 +62,22 @@ public final class DataLimit {
             return true;
         }
         WritePriority priority = classifier.classify(submission, before, applied);
-        boolean aboveCeiling = after.memoryBytes() > priority.ceiling * percent;
+        long room = priority.ceiling * percent - after.memoryBytes();
         boolean guaranteed = switch (priority) {
             case DATA -> false;
             case CORRECTION, CLEANUP -> overdraftBytes + growth <= GUARANTEED_PERCENT * percent;
             case LOCK -> persistentGrowth <= 0 && after.sessionScopedBytes() <= GUARANTEED_PERCENT * percent;
         };
-        if (aboveCeiling && !guaranteed) {
+        if (room < 0 && !guaranteed) {
             return false;
         }
+        long allowance = Math.min(ALLOWANCE_PERCENT * percent, guaranteed ? Long.MAX_VALUE : room / ROOM_PARTS);
         Allowances.Growth added = allowances.growthOf(before, applied, priority == WritePriority.CORRECTION);
-        if (priority != WritePriority.CLEANUP && !allowances.covers(added, ALLOWANCE_PERCENT * percent)) {
+        if (priority != WritePriority.CLEANUP && !allowances.covers(added, allowance)) {
             return false;
         }
         allowances.add(added);
-        overdraftBytes += aboveCeiling && priority != WritePriority.LOCK ? growth : 0;
+        overdraftBytes += room < 0 && priority != WritePriority.LOCK ? growth : 0;
         return true;
     }
 
