@@ -3,12 +3,11 @@
 import { randomUUID } from "node:crypto";
 import fs from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { promisify } from "node:util";
+import { isDeepStrictEqual, promisify } from "node:util";
 import { crc32, gunzipSync, gzip, gzipSync } from "node:zlib";
 import { now } from "./concurrency.mjs";
+import { Release } from "./release.mjs";
 import { decodeEntry, sameContent } from "./values.mjs";
-
-/** @typedef {Map<string, import("./values.mjs").Value>} Values */
 
 const FORMAT = 1;
 const PAUSE = 1_000; // between writes
@@ -22,7 +21,7 @@ const NEW_DIRECTORY = { recursive: true, mode: 0o700 };
  * with the values as published, so that secrets stay encrypted, and gzip adds the checksum.
  */
 export class Snapshot {
-  /** @type {Values | undefined} */
+  /** @type {Release | undefined} */
   values; // those in the file
   #previous;
   #source; // the view's values that were saved last
@@ -47,17 +46,21 @@ export class Snapshot {
     this.#nextWrite = this.values ? now() + PAUSE : 0;
   }
 
+  hasKeys() {
+    return Boolean(this.values?.entries().next().value);
+  }
+
   /**
    * Returns the time until these values may be saved, which is infinite if they have been.
-   * @param {Values} values
+   * @param {Release} values
    */
   delay(values) {
     return values === this.#source ? Infinity : Math.max(0, this.#nextWrite - now());
   }
 
   /**
-   * @param {Values} values
-   * @param {Values | undefined} published the same without gray values, unless they cannot be saved now
+   * @param {Release} values
+   * @param {Release | undefined} published the same without gray values, unless they cannot be saved now
    */
   async save(values, published) {
     this.#nextWrite = now() + RETRY_PAUSE;
@@ -79,7 +82,7 @@ export class Snapshot {
 
   /**
    * Blocks, for a view that is closing or a process that is exiting. Without values, it deletes the file.
-   * @param {Values | undefined} values
+   * @param {Release | undefined} values
    */
   saveNow(values) {
     if (values && this.#has(values)) return;
@@ -98,7 +101,7 @@ export class Snapshot {
   /**
    * Puts the previous snapshot back if the file has a value that was refused later.
    * @param {string[]} refused
-   * @param {Values} values
+   * @param {Release} values
    */
   withdraw(refused, values) {
     const hasRefused = (saved) => saved && refused.some((key) => sameContent(saved.get(key), values.get(key)));
@@ -112,7 +115,7 @@ export class Snapshot {
     try {
       const { format, prefix, values } = JSON.parse(gunzipSync(fs.readFileSync(this.file)).toString());
       if (format === FORMAT && prefix === this.#name) {
-        return new Map(values.map((entry) => [entry.key, decodeEntry(entry, decrypt)]));
+        return new Release().updated(values.map((entry) => [entry.key, decodeEntry(entry, decrypt)]));
       }
       throw new Error(`it must have format ${FORMAT} and the keys of ${this.#name}`);
     } catch (e) {
@@ -121,16 +124,16 @@ export class Snapshot {
     }
   }
 
-  /** @param {Values} values */
+  /** @param {Release} values */
   #has(values) {
     const saved = this.values;
-    return saved?.size === values.size && values.entries().every(([key, { bytes }]) => saved.get(key)?.bytes.equals(bytes));
+    return saved?.differences(values).every((key) => isDeepStrictEqual(saved.get(key)?.bytes, values.get(key)?.bytes));
   }
 
-  /** @param {Values} values */
+  /** @param {Release} values */
   #encode(values) {
     const entry = ([key, { version, bytes }]) => ({ key, version, encoding: "base64", value: bytes.toString("base64") });
-    return JSON.stringify({ format: FORMAT, prefix: this.#name, values: [...values].map(entry) });
+    return JSON.stringify({ format: FORMAT, prefix: this.#name, values: [...values.entries()].map(entry) });
   }
 
   #temporaryFile() {

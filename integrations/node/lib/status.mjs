@@ -1,5 +1,6 @@
 // The delivery status that a view reports.
 
+import { Release } from "./release.mjs";
 import { isGray, sameContent } from "./values.mjs";
 
 /** @import { Value } from "./values.mjs" */
@@ -49,14 +50,15 @@ export class DeliveryStatus {
   #root;
   #folder;
   #onChange;
-  #received = new Map(); // the release in use, with its gray deletions
-  #values = new Map();
+  #release = new Release(); // the one in use
   #held = []; // the rejections of the changes that are held back
   #rejected = new Map(); // the reason by full key
   #failures = new Map(); // the change number and reason of a listener failure, by full key
   #unhealthy = new Map(); // the gray version and reason of a health report, by full key
   #uses = new Map(); // by full key
   #unread = new Set(); // the other keys that exist, in the order of their last change
+  /** @type {string[]} */
+  #newestUnread = []; // the end of that set, which cannot be iterated backward
   #readsAll = false;
   #remarks = new Map(); // the reported warnings by full key
 
@@ -72,7 +74,7 @@ export class DeliveryStatus {
     if (this.#remarks.delete(key) || (this.#unread.size && !this.#uses.size)) this.#onChange();
     const use = this.#uses.get(key) ?? new KeyUse();
     // Reading a gray deletion does not show that a new instance can do without a typed value.
-    use.optional ||= !value && loaded && !(this.#received.has(key) && use.required);
+    use.optional ||= !value && loaded && !(this.#release.gray.has(key) && use.required);
     if (value || this.#uses.size < READS_MAX) this.#uses.set(key, use);
     return use;
   }
@@ -85,7 +87,7 @@ export class DeliveryStatus {
   /** Does nothing if the key no longer has this value. */
   reject(key, value, fullReason) {
     const reason = shorten(fullReason);
-    if (!sameContent(value, this.#values.get(key)) || this.#rejected.get(key) === reason) return;
+    if (!sameContent(value, this.#release.get(key)) || this.#rejected.get(key) === reason) return;
     this.#rejected.set(key, reason);
     this.#onChange();
   }
@@ -98,8 +100,8 @@ export class DeliveryStatus {
   /** @param {string} cause */
   reportUnhealthy(cause) {
     const reason = shorten(`unhealthy: ${cause}`);
-    for (const [key, entry] of this.#received) {
-      if (!isGray(entry) || this.#unhealthy.get(key)?.reason === reason) continue;
+    for (const [key, entry] of this.#release.gray) {
+      if (this.#unhealthy.get(key)?.reason === reason) continue;
       this.#unhealthy.set(key, { version: entry.version, reason });
       this.#onChange();
     }
@@ -108,7 +110,7 @@ export class DeliveryStatus {
   listenerFailed(number, changed, fullReason) {
     const reason = shorten(fullReason);
     for (const [key, value] of changed) {
-      if (sameContent(value, this.#values.get(key))) this.#failures.set(key, { number, reason });
+      if (sameContent(value, this.#release.get(key))) this.#failures.set(key, { number, reason });
     }
     this.#onChange();
   }
@@ -132,7 +134,7 @@ export class DeliveryStatus {
   /** Checks a change against earlier reads. Returns why it is unusable, or "". */
   problem(key, value) {
     const problem = (value && (value.fault ?? this.#uses.get(key)?.problem(value))) ?? "";
-    const looksDeleted = value?.bytes && value.text === undefined && this.#values.get(key)?.text !== undefined;
+    const looksDeleted = value?.bytes && value.text === undefined && this.#release.get(key)?.text !== undefined;
     return problem || (this.#readsAll && looksDeleted ? "the value must be text" : "");
   }
 
@@ -145,22 +147,21 @@ export class DeliveryStatus {
     const others = changed.filter(([key]) => !problems.has(key)).map(([key]) => [key, because]);
     const before = JSON.stringify(this.#held);
     // A long report keeps its end.
-    this.#held = [...others, ...problems].map(([key, reason]) => ({ key, version: received.get(key)?.version ?? -1, reason }));
+    this.#held = [...others, ...problems].map(([key, reason]) => ({ key, version: received.version(key), reason }));
     return before !== JSON.stringify(this.#held);
   }
 
   /** Takes the view's new values, and withdraws the reports about those that they replace. */
-  update(received, values, changed) {
-    this.#received = received;
-    this.#values = values;
+  update(release, changed) {
+    this.#release = release;
     this.#held = [];
     for (const [key, { version }] of this.#unhealthy) {
-      if (received.get(key)?.version !== version) this.#unhealthy.delete(key);
+      if (release.version(key) !== version) this.#unhealthy.delete(key);
     }
     for (const [key] of changed) {
       this.#rejected.delete(key);
       this.#failures.delete(key);
-      this.#trackUnread(key, received.get(key));
+      this.#trackUnread(key, release.entry(key));
     }
   }
 
@@ -169,7 +170,7 @@ export class DeliveryStatus {
     for (const [key, { reason }] of [...this.#failures, ...this.#unhealthy]) reasons.set(key, reason);
     for (const { key } of this.#held) reasons.delete(key);
     return [...reasons]
-      .map(([key, reason]) => ({ key, version: this.#received.get(key)?.version ?? -1, reason }))
+      .map(([key, reason]) => ({ key, version: this.#release.version(key), reason }))
       .concat(this.#held)
       .sort((a, b) => Number(isGray(a)) - Number(isGray(b))); // rollouts depend on the gray ones
   }
@@ -181,7 +182,7 @@ export class DeliveryStatus {
     for (const { key } of rejections) this.#remarks.delete(key);
     const remarks = [...this.#remarks].map(([key, reason]) => ({
       key,
-      version: this.#received.get(key).version ^ REMARK,
+      version: this.#release.version(key) ^ REMARK,
       reason,
     }));
     return [...remarks, ...rejections].slice(-REJECTIONS_MAX);
@@ -190,10 +191,10 @@ export class DeliveryStatus {
   /** Returns warnings, which do not reject a value. */
   #currentRemarks() {
     const remarks = new Map();
-    for (const key of this.#uses.size && !this.#readsAll ? [...this.#unread].slice(-UNREAD_MAX) : []) {
+    for (const key of this.#uses.size && !this.#readsAll ? this.#latestUnread() : []) {
       remarks.set(key, `unread: nothing has read '${key.slice(this.#folder.length)}' by name; check the spelling`);
     }
-    for (const [key, { bytes }] of this.#received) {
+    for (const [key, { bytes }] of this.#release.gray) {
       const use = bytes ? undefined : this.#uses.get(key);
       // The caller may or may not handle undefined.
       if (use?.requiredAsText && !use.required && !use.optional) {
@@ -203,12 +204,19 @@ export class DeliveryStatus {
     return remarks;
   }
 
+  #latestUnread() {
+    const known = this.#newestUnread.filter((key) => this.#unread.has(key));
+    this.#newestUnread = known.length < UNREAD_MAX ? [...this.#unread].slice(-UNREAD_MAX) : known;
+    return this.#newestUnread;
+  }
+
   #trackUnread(key, value) {
     this.#unread.delete(key);
     if (!value) {
       if (this.#uses.size > READS_MAX) this.#uses.delete(key);
     } else if (!this.#uses.has(key) && value.bytes && key !== this.#root) {
       this.#unread.add(key);
+      this.#newestUnread = [...this.#newestUnread.filter((other) => other !== key), key].slice(-UNREAD_MAX);
     }
   }
 }

@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { CLEANUP_TIMEOUT, now, RESPONSE_GRACE } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
+import { Release } from "./release.mjs";
 import { decodeEntry, isGray } from "./values.mjs";
 
 const HELD_MAX = 1_000; // keys per request
@@ -29,7 +30,7 @@ export class Subscription {
     this.#prefix = prefix;
   }
 
-  /** Waits for a change. Resolves to the values by full key, which are the same map if nothing changed. */
+  /** Waits for a change. Resolves to the values, which are the same object if nothing changed. */
   async fetch(values, report, wait, timeout, signal) {
     const token = this.#context.cluster.tokens.current;
     if (this.#binding.select(token) !== token) {
@@ -86,13 +87,13 @@ export class Subscription {
         const request = this.#request({ cursor, waitMs, held: this.#omitted, ...report });
         const page = await this.#context.cluster.attempt(request, waitMs + timeout, signal);
         this.#leaveTimeout = RESPONSE_GRACE;
-        fresh = this.#apply(page.reset ? new Map() : fresh, page.changes);
+        fresh = this.#apply(page.reset ? new Release() : fresh, page.changes);
         reloaded ||= page.reset;
         ({ cursor, more } = page);
       }
       for (const key of this.#omitted) deleted.add(key);
-      const missing = reloaded ? [...values.keys()].filter((key) => !fresh.has(key) && !deleted.has(key)) : [];
-      this.#omitted = missing.filter((key) => values.get(key).bytes).slice(0, HELD_MAX);
+      const held = reloaded ? Array.from(values.entries(), ([key]) => key) : [];
+      this.#omitted = held.filter((key) => !fresh.entry(key) && !deleted.has(key)).slice(0, HELD_MAX);
       if (!this.#omitted.length) {
         this.#cursor = cursor;
         return fresh;
@@ -101,14 +102,14 @@ export class Subscription {
   }
 
   #apply(values, changes) {
-    const result = changes.length ? new Map(values) : values;
+    const updates = [];
     const { decrypt } = this.#context;
     for (const change of changes) {
       const { key, value, version } = change;
-      if (value == null && isGray(change)) result.set(key, { version }); // the application can reject a gray deletion
-      else if (value == null) result.delete(key);
-      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) result.set(key, decodeEntry(change, decrypt));
+      if (value == null && isGray(change)) updates.push([key, { version }]); // the application can reject a gray deletion
+      else if (value == null) updates.push([key, undefined]);
+      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) updates.push([key, decodeEntry(change, decrypt)]);
     }
-    return result;
+    return values.updated(updates);
   }
 }

@@ -15,10 +15,11 @@ import {
 } from "./errors.mjs";
 import { exitFailure, trackSubscription, untrackSubscription } from "./lifecycle.mjs";
 import { OrderedListener } from "./listener.mjs";
+import { Release } from "./release.mjs";
 import { Snapshot } from "./snapshot.mjs";
 import { DeliveryStatus, REJECTIONS_MAX } from "./status.mjs";
 import { Subscription } from "./subscription.mjs";
-import { decodeEntry, isGray, sameContent } from "./values.mjs";
+import { decodeEntry, sameContent } from "./values.mjs";
 
 const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy timeouts
 const POLL_MARGIN = 3_000; // additional time for the response to a long poll
@@ -31,12 +32,11 @@ export class View {
   #folder;
   #cipher;
   #snapshot;
-  #received; // the last delivery by full key; replaced, never modified
-  #release = new Map(); // the last usable delivery
-  #values = new Map(); // the same without gray deletions
+  #received; // the last delivery
+  #release = new Release(); // the last usable delivery
   /** @type {string[]} */
   #replacedSecrets = []; // those of the previous values, which listeners also receive
-  #texts = Object.freeze({});
+  #lastTexts = { release: this.#release, texts: Object.freeze({}) };
   #listeners = new Set();
   #status;
   #changeNumber = 0;
@@ -67,7 +67,7 @@ export class View {
       const name = [this.#name.namespace, this.#name.key].filter(Boolean).join("/");
       this.#snapshot = new Snapshot(context.snapshotDir, name, context.decrypt, (line) => context.log("warn", line));
     }
-    this.#received = this.#snapshot?.values ?? new Map(); // the keys of a snapshot must not vanish either
+    this.#received = this.#snapshot?.values ?? new Release(); // the keys of a snapshot must not vanish either
     this.#ensureRunning();
   }
 
@@ -141,7 +141,7 @@ export class View {
     this.#ensureRunning();
     this.#requireRelease();
     this.#status.recordSnapshot();
-    return this.#texts;
+    return this.#texts(this.#release);
   }
 
   onChange(listener) {
@@ -180,13 +180,33 @@ export class View {
 
   /** @param {unknown} reason */
   #redacted(reason) {
-    const secrets = this.#cipher ? [...this.#values.values()].flatMap((value) => value.secrets ?? []) : [];
+    const secrets = this.#cipher ? [...this.#release.entries()].flatMap(([, value]) => value.secrets ?? []) : [];
     return redact(String(reason), [...secrets, ...this.#replacedSecrets]);
+  }
+
+  /**
+   * Returns the texts in the order of their relative keys, which are the same object until one of them changes.
+   * @param {Release} release
+   */
+  #texts(release) {
+    const { release: known, texts: before } = this.#lastTexts;
+    /** @type {[string, string | undefined][]} */
+    const changes = release
+      .differences(known)
+      .filter((key) => key !== this.#name.key && release.get(key)?.text !== known.get(key)?.text)
+      .map((key) => [key.slice(this.#folder.length), release.get(key)?.text]);
+    let texts = changes.length ? { ...before, ...Object.fromEntries(changes) } : before;
+    if (changes.some(([name, text]) => text === undefined || !Object.hasOwn(before, name))) {
+      const present = Object.entries(texts).filter(([, text]) => text !== undefined);
+      texts = Object.fromEntries(present.sort(([one], [other]) => (one < other ? -1 : 1)));
+    }
+    this.#lastTexts = { release, texts: Object.freeze(texts) };
+    return texts;
   }
 
   #find(key) {
     this.#ensureRunning();
-    const value = this.#values.get(this.#folder + key);
+    const value = this.#release.get(this.#folder + key);
     if (!value) checkSegments(key);
     this.#requireRelease();
     return value;
@@ -223,7 +243,7 @@ export class View {
   #loadSnapshot() {
     const [snapshot, error] = [this.#snapshot, this.#error];
     if (!snapshot?.values) return;
-    const denied = [401, 403].includes(error?.status) && snapshot.values.size > 0;
+    const denied = [401, 403].includes(error?.status) && snapshot.hasKeys();
     if (!(denied || !error || error instanceof UnavailableError) || !this.#install(snapshot.values)) return;
     this.#settled.abort();
     const cause = error?.message ?? "no server has responded";
@@ -234,31 +254,29 @@ export class View {
   #snapshotDelay() {
     if (!this.#snapshot || !this.#loaded) return Infinity;
     const refused = this.#status.refused();
-    this.#snapshot.withdraw(refused, this.#values);
+    this.#snapshot.withdraw(refused, this.#release);
     return refused.length || this.#applying.size ? Infinity : this.#snapshot.delay(this.#release);
   }
 
   #saveLastSnapshot() {
-    if (this.#snapshotDelay() < Infinity && !this.#release.values().some(isGray)) this.#snapshot?.saveNow(this.#release);
+    if (this.#snapshotDelay() < Infinity && !this.#release.gray.size) this.#snapshot?.saveNow(this.#release);
   }
 
   /** Replaces gray values with the published ones, because a rollback could not reach a snapshot. */
   async #published(release, stop) {
-    const gray = [...release.keys()].filter((key) => isGray(release.get(key)));
-    if (!gray.length) return release;
+    if (!release.gray.size) return release;
     if (this.#status.isHoldingBack() || now() >= this.#liveUntil) return undefined;
-    const values = new Map(release);
+    const hidden = [];
     const signal = AbortSignal.any([stop, AbortSignal.timeout(POLL_MARGIN)]);
     try {
-      for (const key of gray) {
+      for (const key of release.gray.keys()) {
         const entry = await this.#context.entry(this.#name.path, key, signal);
-        if (entry) values.set(key, decodeEntry(entry, this.#context.decrypt));
-        else values.delete(key);
+        hidden.push([key, entry ? decodeEntry(entry, this.#context.decrypt) : undefined]);
       }
     } catch {
       return undefined; // the snapshot tries again, and the update loop reports an outage
     }
-    return gray.some((key) => this.#status.problem(key, values.get(key))) ? undefined : values;
+    return hidden.some(([key, value]) => this.#status.problem(key, value)) ? undefined : release.updated(hidden);
   }
 
   /** Sends the delivery status now instead of with the next long poll. */
@@ -341,13 +359,13 @@ export class View {
       this.#context.log("warn", `${this.prefix} ${effect}: ${error.message}`);
     }
     this.#error = error;
-    if (!transient || (error.kind === "data-lost" && this.#snapshot?.values?.size)) this.#settled.abort();
+    if (!transient || (error.kind === "data-lost" && this.#snapshot?.hasKeys())) this.#settled.abort();
     if (!transient || failures % servers === 0) await sleep(failures > 1 || !transient ? random(500, 1000) : 100, stop);
   }
 
   async #update(values, stop) {
     const { namespace, key: root } = this.#name;
-    if (!this.#loaded && values.size === 1 && values.get(root)?.bytes?.length) {
+    if (!this.#loaded && values.get(root)?.bytes.length && values.entries().every(([key]) => key === root)) {
       const parent = `${namespace}/${root}`.replace(/\/[^/]*$/, "");
       this.#error = new LatchkeyError(`'${this.prefix}' is a key, not a prefix; open a view of '${parent}'`);
       this.#settled.abort();
@@ -366,13 +384,14 @@ export class View {
 
   /** Shows all values of a release, or none if one is unusable. Returns whether it did. */
   #install(release) {
-    const values = new Map([...release].filter(([, entry]) => entry.bytes));
-    const changed = [...new Set([...this.#values.keys(), ...values.keys()])]
-      .filter((key) => !sameContent(this.#values.get(key), values.get(key)))
-      .map((key) => [key, values.get(key)]);
+    const old = this.#release;
+    const changed = release
+      .differences(old)
+      .filter((key) => !sameContent(old.get(key), release.get(key)))
+      .map((key) => [key, release.get(key)]);
     const problems = new Map();
     for (const [key] of changed) {
-      const problem = this.#status.problem(key, release.get(key));
+      const problem = this.#status.problem(key, release.entry(key));
       if (problem) problems.set(key, problem);
     }
     if (problems.size) {
@@ -385,28 +404,22 @@ export class View {
       if (!this.#loaded) [this.#error, this.#unusable] = [error, error.message];
       return false;
     }
-    this.#replacedSecrets = changed.flatMap(([key]) => this.#values.get(key)?.secrets ?? []);
+    this.#replacedSecrets = changed.flatMap(([key]) => old.get(key)?.secrets ?? []);
     this.#release = release;
-    this.#values = values;
-    this.#status.update(release, values, changed);
+    this.#status.update(release, changed);
     for (const [key, value] of changed) {
       if (value && value.text === undefined) {
         const name = `${this.#name.namespace}/${key}`;
         this.#context.log("warn", `skipping ${name}: the value is not valid UTF-8; use getBytes`);
       }
     }
-    this.#notify(values, changed);
+    if (this.#loaded && this.#listeners.size) this.#notify(this.#texts(old), this.#texts(release), changed);
     this.#loaded = true;
     return true;
   }
 
-  #notify(values, changed) {
-    const before = this.#texts;
-    const keys = [...values.keys()].filter((key) => key !== this.#name.key && values.get(key).text !== undefined);
-    const texts = Object.fromEntries(keys.sort().map((key) => [key.slice(this.#folder.length), values.get(key).text]));
-    if (JSON.stringify(before) === JSON.stringify(texts)) return;
-    this.#texts = Object.freeze(texts);
-    if (!this.#loaded) return;
+  #notify(before, texts, changed) {
+    if (before === texts) return;
     const number = ++this.#changeNumber;
     let remaining = this.#listeners.size;
     for (const entry of [...this.#listeners]) {

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import itertools
 import threading
 from typing import Any, Callable, Collection, Dict, List, Mapping, Optional, Set, Tuple
 
+from .release import _Release
 from .values import _Value, _content
 
 _REJECTIONS_MAX = 100
@@ -54,8 +56,7 @@ class _DeliveryStatus:
         self.changed = False  # whether there is something new to report
         self._root = root
         self._folder = folder
-        self._received: Dict[str, _Value] = {}  # the release in use, with its gray deletions
-        self._values: Dict[str, _Value] = {}
+        self._release = _Release()  # the one in use
         self._rejected: Dict[str, Tuple[Optional[bytes], str]] = {}  # the rejected content and reason, by full key
         self._held: Dict[str, Tuple[int, str]] = {}  # the version and reason of a change that is held back, likewise
         self._failures: Dict[str, Tuple[int, str]] = {}  # the change number and reason of a listener failure, likewise
@@ -75,7 +76,7 @@ class _DeliveryStatus:
                 self.changed |= key in self._remarked or bool(self._unread and not self._uses)
                 use = self._uses.get(key) or _KeyUse()
                 # Reading a gray deletion does not show that a new instance can do without a typed value.
-                use.optional |= absent and not (key in self._received and use.required - {"text"})
+                use.optional |= absent and not (key in self._release.gray and use.required - {"text"})
                 if value or len(self._uses) < _READS_MAX:
                     self._uses[key] = use
         return use
@@ -90,7 +91,7 @@ class _DeliveryStatus:
         """Does nothing if the key no longer has this value."""
         with self.lock:
             rejection = (_content(value), reason[:_REASON_LENGTH_MAX] or "rejected")
-            if rejection[0] == _content(self._values.get(key)) and self._rejected.get(key) != rejection:
+            if rejection[0] == _content(self._release.get(key)) and self._rejected.get(key) != rejection:
                 self._rejected[key] = rejection
                 self.changed = True
 
@@ -103,14 +104,14 @@ class _DeliveryStatus:
     def report_unhealthy(self, reason: str) -> None:
         reason = ("unhealthy: " + reason)[:_REASON_LENGTH_MAX]
         with self.lock:
-            report = {key: (value.version, reason) for key, value in self._received.items() if value.gray}
+            report = {key: (value.version, reason) for key, value in self._release.gray.items()}
             self.changed |= report != self._unhealthy
             self._unhealthy = report
 
     def listener_failed(self, number: int, changed: Mapping[str, Optional[_Value]], reason: str) -> None:
         with self.lock:
             for key, value in changed.items():
-                if _content(value) == _content(self._values.get(key)):
+                if _content(value) == _content(self._release.get(key)):
                     self._failures[key] = (number, reason)
                     self.changed = True
 
@@ -135,38 +136,37 @@ class _DeliveryStatus:
         use = self._uses.get(key)
         problem = "" if value is None else value.fault or (use.problem(value) if use else "")
         if not problem and self._reads_all and value and not value.deleted and value.text is None:
-            before = self._values.get(key)
+            before = self._release.get(key)
             if before and before.text is not None:  # it would look deleted
                 return "the value must be text"
         return problem
 
-    def hold_back(self, received: Dict[str, _Value], changed: Collection[str], problems: Dict[str, str]) -> bool:
+    def hold_back(self, received: _Release, changed: Collection[str], problems: Dict[str, str]) -> bool:
         """Reports all changes as refused. Returns whether the report is new."""
         reasons = dict.fromkeys(changed, f"held back because '{next(iter(problems))}' is unusable"[:_REASON_LENGTH_MAX])
         keys = [*(key for key in changed if key not in problems), *problems]  # a long report keeps its end
         reasons.update(problems)
         with self.lock:
             before = self._held
-            self._held = {key: (received[key].version if key in received else -1, reasons[key]) for key in keys}
+            self._held = {key: (received.version(key), reasons[key]) for key in keys}
             return before != self._held
 
-    def update(self, received: Dict[str, _Value], values: Dict[str, _Value], changed: Collection[str]) -> None:
+    def update(self, release: _Release, changed: Collection[str]) -> None:
         """Takes the view's new values, and withdraws the reports about those that they replace."""
         with self.lock:
-            self._received, self._values, self._held = received, values, {}
+            self._release, self._held = release, {}
             for key, (version, _) in list(self._unhealthy.items()):
-                if key not in received or received[key].version != version:
+                if release.version(key) != version:
                     del self._unhealthy[key]
             for key in changed:
                 self._rejected.pop(key, None)
                 self._failures.pop(key, None)
-                self._track_unread(key, received.get(key))
+                self._track_unread(key, release.entry(key))
 
     def rejections(self) -> List[Dict[str, Any]]:
         with self.lock:
             reasons: Dict[str, Tuple[Any, str]] = {**self._rejected, **self._failures, **self._unhealthy}
-            received = self._received
-            report = {key: (received[key].version if key in received else -1, r[1]) for key, r in reasons.items()}
+            report = {key: (self._release.version(key), r[1]) for key, r in reasons.items()}
             report.update(self._held)
         keys = sorted(report, key=lambda key: report[key][0] < -1)  # rollouts depend on the gray ones
         return [{"key": key, "version": report[key][0], "reason": report[key][1]} for key in keys[-_REJECTIONS_MAX:]]
@@ -181,16 +181,16 @@ class _DeliveryStatus:
         """Prepends warnings, which do not reject a value. Requires the lock."""
         remarks = {}
         if self._uses and not self._reads_all:
-            for key in list(self._unread)[-_UNREAD_MAX:]:
+            for key in reversed(list(itertools.islice(reversed(self._unread), _UNREAD_MAX))):
                 remarks[key] = f"unread: nothing has read '{key[len(self._folder) :]}' by name; check the spelling"
-        for key in self._received.keys() - self._values.keys():
-            use = self._uses.get(key)
+        for key, value in self._release.gray.items():
+            use = self._uses.get(key) if value.deleted else None
             if use and use.required == {"text"} and not use.optional:  # the caller may or may not handle None
                 remarks[key] = "unconfirmed: it was read without a fallback, and not again since its deletion"
         for each in rejections:
             remarks.pop(each["key"], None)
         self._remarked = set(remarks)
-        entries = [{"key": k, "version": self._received[k].version ^ _REMARK, "reason": r} for k, r in remarks.items()]
+        entries = [{"key": k, "version": self._release.version(k) ^ _REMARK, "reason": r} for k, r in remarks.items()]
         return (entries + rejections)[-_REJECTIONS_MAX:]
 
     def _track_unread(self, key: str, value: Optional[_Value]) -> None:

@@ -7,7 +7,7 @@ import os
 import threading
 import time
 import uuid
-from typing import Any, Dict, List, Set
+from typing import Any, Dict, List, Optional, Set
 from urllib.parse import quote
 
 from . import lifecycle
@@ -15,6 +15,7 @@ from .concurrency import _CLEANUP_TIMEOUT, _RESPONSE_GRACE, _Cancelled
 from .connection import _Connection
 from .credentials import _Binding
 from .errors import CancelledError, LatchkeyError, _log
+from .release import _Release
 from .transport import _Request
 from .values import _Value
 
@@ -38,9 +39,9 @@ class _Subscription:
         self._left = False
 
     def fetch(
-        self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
-    ) -> Dict[str, _Value]:
-        """Waits for a change. Returns the values by full key, which are the same object if nothing changed."""
+        self, values: _Release, report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
+    ) -> _Release:
+        """Waits for a change. Returns the values, which are the same object if nothing changed."""
         token = self._client.token
         if self._binding.select(token) != token:
             # Otherwise a rollout would count the subscription of the previous identity as a crashed instance.
@@ -76,8 +77,8 @@ class _Subscription:
         return _Request("POST", self._path + "/subscriptions", body, binding=self._binding)
 
     def _poll(
-        self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
-    ) -> Dict[str, _Value]:
+        self, values: _Release, report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
+    ) -> _Release:
         """A reload also omits hidden and lost keys. It is repeated with their names, which the server then rejects."""
         deleted: Set[str] = set()
         while True:
@@ -85,11 +86,11 @@ class _Subscription:
             fresh, more, reloaded = values, True, False
             while more:
                 page = self._page({"cursor": cursor, "waitMs": int(1000 * wait), **report}, wait + timeout, cancelled)
-                fresh = self._apply({} if page["reset"] else fresh, page["changes"])
+                fresh = self._apply(_Release() if page["reset"] else fresh, page["changes"])
                 cursor, wait, more, reloaded = page["cursor"], 0, page["more"], reloaded or page["reset"]
             deleted.update(self._omitted)
-            missing = values.keys() - fresh.keys() - deleted if reloaded else set()
-            self._omitted = [key for key in missing if not values[key].deleted][:_HELD_MAX]
+            missing = [key for key, _ in values.items() if not fresh.entry(key)] if reloaded else []
+            self._omitted = [key for key in missing if key not in deleted][:_HELD_MAX]
             if not self._omitted:
                 self._cursor = cursor
                 return fresh
@@ -104,14 +105,14 @@ class _Subscription:
         self._leave_timeout = _RESPONSE_GRACE
         return page
 
-    def _apply(self, values: Dict[str, _Value], changes: List[Dict[str, Any]]) -> Dict[str, _Value]:
-        values = dict(values) if changes else values
+    def _apply(self, values: _Release, changes: List[Dict[str, Any]]) -> _Release:
+        updates: Dict[str, Optional[_Value]] = {}
         for change in changes:
             key = change["key"]
             if change.get("value") is None and change.get("version", 0) < -1:
-                values[key] = _Value(b"", None, change["version"], deleted=True)
+                updates[key] = _Value(b"", None, change["version"], deleted=True)
             elif change.get("value") is None:
-                values.pop(key, None)
+                updates[key] = None
             elif not self._prefix or (key + "/").startswith(self._prefix + "/"):
-                values[key] = _Value.of(change, self._client._decrypt)
-        return values
+                updates[key] = _Value.of(change, self._client._decrypt)
+        return values.updated(updates)

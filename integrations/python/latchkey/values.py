@@ -66,7 +66,3 @@ def _content(value: Optional[_Value]) -> Optional[bytes]:
     if value is None:
         return None
     return value.text.encode() if value.secrets and value.text is not None else value.data
-
-
-def _texts(values: Dict[str, _Value]) -> Dict[str, str]:
-    return {key: value.text for key, value in sorted(values.items()) if value.text is not None}

@@ -42,10 +42,11 @@ from .concurrency import (
 from .connection import _Connection
 from .conversion import _match, _parse_duration, _parse_float, _parse_int, _parse_json
 from .errors import CancelledError, InvalidValueError, LatchkeyError, UnavailableError, _log
+from .release import _Release
 from .snapshot import _Snapshot
 from .status import _REASON_LENGTH_MAX, _DeliveryStatus
 from .subscription import _Subscription
-from .values import _Value, _content, _texts
+from .values import _Value, _content
 
 _POLL_WAIT = 10.0  # long-poll duration of views, below typical proxy timeouts
 _POLL_MARGIN = 3.0  # additional time for the response to a long poll
@@ -77,10 +78,10 @@ class _ViewBase:
         self._folder = self._root and self._root + "/"
         name = f"{self._namespace}/{self._root}".rstrip("/")
         self._snapshot = _Snapshot(client._snapshot_dir, name, client._decrypt) if client._snapshot_dir else None
-        # The last delivery by full key; replaced, never modified. The keys of a snapshot must not vanish either.
-        self._received: Dict[str, _Value] = (self._snapshot and self._snapshot.values) or {}
-        self._release: Dict[str, _Value] = {}  # the last usable delivery
-        self._values: Dict[str, _Value] = {}  # the same without gray deletions
+        # The last delivery. The keys of a snapshot must not vanish either.
+        self._received = (self._snapshot and self._snapshot.values) or _Release()
+        self._release = _Release()  # the last usable delivery
+        self._last_texts: Tuple[_Release, Dict[str, str]] = (self._release, {})  # see _texts
         self._replaced_secrets: List[str] = []  # those of the previous values, which listeners also receive
         self._listeners: List[_Listener] = []
         self._status: _DeliveryStatus = _DeliveryStatus(self._root, self._folder)
@@ -188,7 +189,7 @@ class _ViewBase:
         self._ensure_running()
         self._require_release()
         self._status.record_snapshot()
-        return self._relative(self._values)
+        return dict(self._texts(self._release))
 
     def refuse(self, key: str, reason: str) -> None:
         """Reports in the delivery status that the application rejects the key's current value, until it changes."""
@@ -207,14 +208,26 @@ class _ViewBase:
     def _redacted(self, reason: str) -> str:
         if not self._cipher:
             return reason
-        return _redact(reason, self._replaced_secrets + [s for value in self._values.values() for s in value.secrets])
+        return _redact(reason, self._replaced_secrets + [s for _, v in self._release.items() for s in v.secrets])
 
-    def _relative(self, values: Dict[str, _Value]) -> Dict[str, str]:
-        return {key[len(self._folder) :]: text for key, text in _texts(values).items() if key != self._root}
+    def _texts(self, release: _Release) -> Dict[str, str]:
+        """Returns the texts in the order of their relative keys, derived from the last result. Do not modify them."""
+        known, before = self._last_texts
+        texts, added = dict(before), False
+        for key in release.differences(known):
+            value, name = release.get(key), key[len(self._folder) :]
+            if value and value.text is not None and key != self._root:
+                texts[name] = value.text
+                added |= name not in before
+            else:
+                texts.pop(name, None)
+        texts = dict(sorted(texts.items())) if added else texts
+        self._last_texts = (release, texts)
+        return texts
 
     def _find(self, key: str) -> Optional[_Value]:
         self._ensure_running()
-        value = self._values.get(self._folder + key)
+        value = self._release.get(self._folder + key)
         if value is None:
             _check_segments(key, key)
             self._require_release()
@@ -231,7 +244,7 @@ class _ViewBase:
         if expected not in use.parsers:
             with self._status.lock:  # no release may replace the value without being checked by this parser
                 use.parsers[expected] = parse
-                value = self._values.get(self._folder + key)
+                value = self._release.get(self._folder + key)
         if fallback is _NO_FALLBACK:
             use.required.add(expected)
             fallback = None
@@ -316,7 +329,7 @@ class _ViewBase:
         snapshot, error = self._snapshot, self._error
         if not snapshot or snapshot.values is None or self._closed:
             return
-        denied = error is not None and error.status in (401, 403) and bool(snapshot.values)
+        denied = error is not None and error.status in (401, 403) and any(snapshot.values.items())
         if denied or error is None or isinstance(error, UnavailableError):
             with self._status.lock:
                 if not self._loaded and self._adopt(snapshot.values) is not None:
@@ -333,25 +346,23 @@ class _ViewBase:
             with self._status.lock:
                 release, refused = self._release, self._status.refused()
                 settled = not (refused or self._applying or self._notifying)
-            snapshot.withdraw(refused, {key: release[key] for key in refused if key in self._values and key in release})
+            snapshot.withdraw(refused, release)
             delay = snapshot.delay(release) if settled else None
             if delay == 0 or (delay and leaving):
                 snapshot.save(release, lambda: self._published(release, leaving))
                 return snapshot.delay(release)
             return delay
 
-    def _published(self, release: Dict[str, _Value], leaving: bool) -> Optional[Dict[str, _Value]]:
+    def _published(self, release: _Release, leaving: bool) -> Optional[_Release]:
         """Replaces gray values with the published ones, because a rollback could not reach a snapshot."""
-        gray = [key for key, value in release.items() if value.gray]
-        if gray and (leaving or self._status.is_holding_back() or time.monotonic() >= self._live_until):
+        if release.gray and (leaving or self._status.is_holding_back() or time.monotonic() >= self._live_until):
             return None
-        values = {key: value for key, value in release.items() if not value.gray}
+        hidden: Dict[str, Optional[_Value]] = {}
         until = time.monotonic() + _POLL_MARGIN
-        for key in gray:
+        for key in release.gray:
             entry = self._client._entry(self._namespace, key, lambda: self._closed or time.monotonic() > until)
-            if entry:
-                values[key] = _Value.of(entry, self._client._decrypt)
-        return None if any(self._status.problem(key, values.get(key)) for key in gray) else values
+            hidden[key] = _Value.of(entry, self._client._decrypt) if entry else None
+        return None if any(self._status.problem(*each) for each in hidden.items()) else release.updated(hidden)
 
     def _raise_not_ready(self, timeout: float) -> NoReturn:
         if self._closed:
@@ -439,7 +450,7 @@ class _ViewBase:
         if stop.is_set():
             return
         own = values.get(self._root)
-        if not self._loaded and own and own.data and len(values) == 1:
+        if not self._loaded and own and own.data and all(key == self._root for key, _ in values.items()):
             parent = f"{self._namespace}/{self._root}".rpartition("/")[0]
             self._error = LatchkeyError(f"'{self.prefix}' is a key, not a prefix; open a view of '{parent}'")
             self._settled.set()
@@ -447,7 +458,7 @@ class _ViewBase:
             return
         if values is not self._received:
             self._install(values)
-            if any(value.gray for value in values.values()):
+            if values.gray:
                 self._probe()
         elif self._loaded:
             self._mark_live()
@@ -472,17 +483,19 @@ class _ViewBase:
             self._logged_causes.add(cause)
             effect = "is stale and keeps its last values" if stale else "cannot be loaded"
             _log.warning("%s %s: %s", self.prefix, effect, error)
-        if not transient or (error.kind == "data-lost" and self._snapshot and self._snapshot.values):
+        saved = self._snapshot and self._snapshot.values
+        if not transient or (error.kind == "data-lost" and saved and any(saved.items())):
             self._settled.set()
         if not transient or failures % len(self._client._cluster.servers) == 0:
             stop.wait(random.uniform(0.5, 1) if failures > 1 or not transient else 0.1)
 
-    def _adopt(self, release: Dict[str, _Value]) -> Optional[Dict[str, Optional[_Value]]]:
+    def _adopt(self, release: _Release) -> Optional[Dict[str, Optional[_Value]]]:
         """Shows all values of a release and returns the changes, or none if one is unusable. Requires the lock."""
-        old, values = self._values, {key: value for key, value in release.items() if not value.deleted}
-        changed = {k: values.get(k) for k in {*old, *values} if _content(old.get(k)) != _content(values.get(k))}
-        checked = ((key, self._status.problem(key, release.get(key))) for key in changed)
-        problems = dict(sorted(each for each in checked if each[1]))
+        old = self._release
+        published = ((key, release.get(key)) for key in release.differences(old))
+        changed = {key: value for key, value in published if _content(old.get(key)) != _content(value)}
+        checked = ((key, self._status.problem(key, release.entry(key))) for key in changed)
+        problems = dict(each for each in checked if each[1])
         if problems:
             key, problem = next(iter(problems.items()))
             error = InvalidValueError(f"{self._namespace}/{key}: {problem}")
@@ -492,17 +505,17 @@ class _ViewBase:
             if not self._loaded:
                 self._error, self._unusable = error, str(error)
             return None
-        self._replaced_secrets = [s for key in changed if key in old for s in old[key].secrets]
-        self._release, self._values, self._loaded = release, values, True
-        self._status.update(release, values, changed)
+        self._replaced_secrets = [s for value in map(old.get, changed) if value for s in value.secrets]
+        self._release, self._loaded = release, True
+        self._status.update(release, changed)
         for key, value in changed.items():
             if value and value.text is None:
                 _log.warning("skipping %s/%s: the value is not valid UTF-8; use get_bytes", self._namespace, key)
         return changed
 
-    def _install(self, received: Dict[str, _Value]) -> None:
+    def _install(self, received: _Release) -> None:
         with self._status.lock:
-            old, was_loaded, self._received = self._values, self._loaded, received
+            old, was_loaded, self._received = self._release, self._loaded, received
             if not was_loaded:
                 self._mark_live()  # before it counts as loaded
             changed = self._adopt(received)
@@ -512,7 +525,7 @@ class _ViewBase:
                 return
             self._notifying = True
         try:
-            self._notify(self._relative(old), self._relative(self._values), changed)
+            self._notify(self._texts(old), self._texts(received), changed)
         finally:
             self._notifying = False
 
