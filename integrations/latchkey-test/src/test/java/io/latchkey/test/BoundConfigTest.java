@@ -67,6 +67,23 @@ class BoundConfigTest {
     }
 
     @Test
+    void a_record_is_bound_again_only_for_the_keys_of_its_components(ConfigClient admin, ConfigClient service)
+            throws Exception {
+        try (ConfigView view = service.view("wide").ready(Waiting.DEADLINE)) {
+            ConfigValue<Range> range = view.bind("", Range.class);
+            Range first = range.get();
+            BlockingQueue<String> changed = new LinkedBlockingQueue<>();
+            view.onChange(change -> changed.add(change.key()));
+            Waiting.get(admin.publish("wide/other", "1"));
+            assertThat(changed.take()).isEqualTo("other");
+            assertThat(range.get()).isSameAs(first);
+            Waiting.get(admin.publish("wide/MAX", "20"));
+            assertThat(changed.take()).isEqualTo("MAX");
+            assertThat(range.get()).isEqualTo(new Range(0, 20));
+        }
+    }
+
+    @Test
     void invalid_values_are_rejected_and_the_previous_record_is_kept(
             LatchkeyServer server, ConfigClient admin, ConfigClient service) throws Exception {
         Waiting.get(admin.publish("stock/range.min", "5"));

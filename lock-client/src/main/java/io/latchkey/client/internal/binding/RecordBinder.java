@@ -31,6 +31,16 @@ public final class RecordBinder {
     private static final Pattern INNER_CAPITAL = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
     private static final Set<Class<?>> LISTS = Set.of(List.class, Collection.class, Iterable.class);
 
+    /** The normalized component names of each record. */
+    private static final ClassValue<List<String>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents())
+                    .map(component -> PropertyTree.normalize(component.getName()))
+                    .toList();
+        }
+    };
+
     private RecordBinder() {}
 
     /**
@@ -46,6 +56,15 @@ public final class RecordBinder {
             throw missing(path);
         }
         return bound;
+    }
+
+    /** Returns whether binding a type can depend on the value at these levels under it. */
+    public static boolean mayRead(Type type, List<String> levels) {
+        if (levels.isEmpty() || !(type instanceof Class<?> known && known.isRecord())) {
+            return true;
+        }
+        String name = PropertyTree.normalize(levels.getFirst());
+        return COMPONENTS.get(known).contains(name);
     }
 
     /** Returns the key name for a component, such as {@code max-size} for {@code maxSize}. */

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,10 +49,11 @@ public final class DefaultConfigView implements ConfigView {
     private final ConfigCipher cipher;
     private final KeyCache cache;
     private final Staleness staleness;
-    private final LocalKeyTable store;
+
     private final ValueResolver layers;
     private final InitialLoad initialLoad;
     private final ViewListeners listeners;
+    final LocalKeyTable store;
     final DeliveryReport report;
     final ValueReader reader;
     final @Nullable SnapshotPersister snapshots;
@@ -60,6 +62,8 @@ public final class DefaultConfigView implements ConfigView {
     private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();
 
     private final Map<String, LiveDocument> documents = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean reportQueued = new AtomicBoolean();
 
     private record Binding(String prefix, Class<?> type) {}
 
@@ -146,9 +150,15 @@ public final class DefaultConfigView implements ConfigView {
         listeners.dispatch(changes);
     }
 
+    /** An application may report on every key at once, which must not queue a task each ahead of the heartbeats. */
     private void onReportChanged() {
-        core.onLoop(cache::rejectionsChanged);
-        reviewSnapshot();
+        if (reportQueued.compareAndSet(false, true)) {
+            core.onLoop(() -> {
+                reportQueued.set(false);
+                cache.rejectionsChanged();
+                reviewSnapshot();
+            });
+        }
     }
 
     private void onHeld(Map<String, String> faults) {

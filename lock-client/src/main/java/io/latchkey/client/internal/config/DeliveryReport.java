@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ final class DeliveryReport {
 
     // Notes do not reject a value, but like rejections they apply only to the value that they were made for.
     private final RejectedValues unconfirmed;
-    private final RejectedValues unread;
+    private final UnreadNotes unread = new UnreadNotes();
 
     final KeyReads reads;
 
@@ -58,7 +59,7 @@ final class DeliveryReport {
         this.onChange = onChange;
         this.rejections = new RejectedValues(this::currentValue, onChange);
         this.unconfirmed = new RejectedValues(this::currentValue, onChange);
-        this.unread = new RejectedValues(this::currentValue, onChange);
+
         this.reads = new KeyReads(onChange);
     }
 
@@ -79,7 +80,7 @@ final class DeliveryReport {
         for (ConfigChange change : changes) {
             rejections.forgetReplaced(this, change.key());
             unconfirmed.forgetReplaced(this, change.key());
-            unread.forgetReplaced(this, change.key());
+            unread.forgetReplaced(change.key(), currentValue(change.key()));
             deletions.remove(change.key());
             if (change.version() == LocalKeyTable.ABSENT) {
                 deletions.put(change.key(), change.zxid());
@@ -93,19 +94,27 @@ final class DeliveryReport {
     void refuse(String key, UnusedReason reason) {
         markUnused(this, key, reason);
         unconfirmed.accept(this, key);
-        unread.accept(this, key);
+        markRead(key);
     }
 
     void markUnconfirmed(String key, String reason) {
         unconfirmed.reject(this, key, currentValue(key), reason);
         rejections.accept(this, key);
-        unread.accept(this, key);
+        markRead(key);
     }
 
     void markUnread(String key, String reason) {
-        unread.reject(this, key, currentValue(key), reason);
+        if (unread.add(new UnreadNotes.Note(key, currentValue(key), reason))) {
+            onChange.run();
+        }
         rejections.accept(this, key);
         unconfirmed.accept(this, key);
+    }
+
+    private void markRead(String key) {
+        if (unread.remove(key)) {
+            onChange.run();
+        }
     }
 
     Map<String, String> unconfirmed() {
@@ -115,7 +124,7 @@ final class DeliveryReport {
     void accept(String key) {
         rejections.accept(this, key);
         unconfirmed.accept(this, key);
-        unread.accept(this, key);
+        markRead(key);
     }
 
     Set<String> grayKeys() {
@@ -215,11 +224,10 @@ final class DeliveryReport {
     }
 
     private Map<String, String> unreadReasons(Set<String> refused) {
-        Map<String, String> reasons = unread.texts();
-        Set<String> except = layers.referenced();
-        except.addAll(refused);
-        except.addAll(unconfirmed.texts().keySet());
-        reads.unread(except::contains)
+        Map<String, String> reasons = new TreeMap<>();
+        unread.newestFirst().limit(REFUSED_MAX).forEach(note -> reasons.put(note.key(), note.text()));
+        Set<String> doubted = unconfirmed.texts().keySet();
+        reads.unread(key -> layers.isReferenced(key) || refused.contains(key) || doubted.contains(key))
                 .forEach(key -> reasons.putIfAbsent(key, "nothing has read '" + key + "' by name; check the spelling"));
         return reasons;
     }

@@ -82,7 +82,10 @@ final class LiveRecord<T> implements ConfigValue<T>, ReleaseChecks.Binding {
     public boolean dependsOn(String key) {
         boolean may = prefix.isEmpty() // Most keys differ in the first character.
                 || (!key.isEmpty() && Character.toLowerCase(key.charAt(0)) == Character.toLowerCase(prefix.charAt(0)));
-        return may && PropertyTree.startsWith(PropertyTree.levels(key), levels);
+        List<String> all = may ? PropertyTree.levels(key) : List.of();
+        return may
+                && PropertyTree.startsWith(all, levels)
+                && RecordBinder.mayRead(type, all.subList(levels.size(), all.size()));
     }
 
     private T bindRecord(Map<String, StoredValue> values) throws ValueConversionException {

@@ -124,10 +124,15 @@ final class ValueReader {
         }
     }
 
-    Map<String, String> snapshot() {
-        requireRelease();
+    /** Records that the application has a copy of all values. */
+    void recordReadOfAll() {
         reads.readsAll();
         store.checks.requireAllAsText();
+    }
+
+    Map<String, String> snapshot() {
+        requireRelease();
+        recordReadOfAll();
         Map<String, StoredValue> all = store.readConsistently(stamp -> new TreeMap<>(store.entries));
         Map<String, String> values = new TreeMap<>();
         all.forEach((key, value) -> {

@@ -38,6 +38,9 @@ final class ValueResolver {
     /** The keys that each template depends on. */
     private final Map<String, Set<String>> dependencies = new HashMap<>();
 
+    /** The other templates that depend on each key. */
+    private final Map<String, Set<String>> dependents = new HashMap<>();
+
     /**
      * @param overrides overrides that take precedence over published values
      * @param placeholders whether to resolve placeholders
@@ -124,10 +127,10 @@ final class ValueResolver {
             StoredValue value = update.value();
             if (value != null && !value.secret && Placeholders.containsPlaceholder(value.text)) {
                 templates.put(update.key(), value);
-                dependencies.put(update.key(), Set.of(update.key()));
+
             } else {
                 templates.remove(update.key());
-                dependencies.remove(update.key());
+                setDependencies(update.key(), Set.of());
             }
         }
         if (templates.isEmpty()) {
@@ -138,27 +141,38 @@ final class ValueResolver {
         Placeholders filler = new Placeholders(key -> source(key, changed, shown));
         for (String key : dependentsOf(changed.keySet())) {
             Resolved filled = filler.resolve(key);
-            dependencies.put(key, filled.dependencies());
+            setDependencies(key, filled.dependencies());
             all.add(update(key, filled, newest, shown.apply(key)));
         }
         return all;
     }
 
-    /** Returns the keys that the placeholders of other keys refer to. */
-    Set<String> referenced() {
-        Set<String> found = new HashSet<>();
-        dependencies.forEach(
-                (key, used) -> used.stream().filter(each -> !each.equals(key)).forEach(found::add));
-        return found;
+    private void setDependencies(String template, Set<String> used) {
+        for (String key : dependencies.getOrDefault(template, Set.of())) {
+            dependents.computeIfPresent(
+                    key, (_, others) -> others.remove(template) && others.isEmpty() ? null : others);
+        }
+        dependencies.compute(template, (_, _) -> used.isEmpty() ? null : used);
+        used.stream()
+                .filter(key -> !key.equals(template))
+                .forEach(key ->
+                        dependents.computeIfAbsent(key, _ -> new HashSet<>()).add(template));
     }
 
+    /** Returns whether the placeholders of another key refer to this one. */
+    boolean isReferenced(String key) {
+        return dependents.containsKey(key);
+    }
+
+    /** Returns the templates among these keys, and those that depend on one of them. */
     private Set<String> dependentsOf(Set<String> changed) {
         Set<String> found = new HashSet<>();
-        dependencies.forEach((key, used) -> {
-            if (used.stream().anyMatch(changed::contains)) {
+        for (String key : changed) {
+            found.addAll(dependents.getOrDefault(key, Set.of()));
+            if (templates.containsKey(key)) {
                 found.add(key);
             }
-        });
+        }
         return found;
     }
 
