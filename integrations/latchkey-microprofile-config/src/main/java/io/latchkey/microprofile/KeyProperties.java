@@ -2,23 +2,25 @@ package io.latchkey.microprofile;
 
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key that ends in {@code
- * .properties} is a file whose properties are nested under the key's directory. Not thread-safe.
+ * .properties} is a file whose properties are nested under the key's directory. Immutable.
  */
 final class KeyProperties {
 
@@ -27,131 +29,105 @@ final class KeyProperties {
     private static final Pattern BAD_ESCAPE =
             Pattern.compile("(?m)^(?!\\s*[#!])(?:[^\\\\\\n]|\\\\[^u\\n])*\\\\u(?![0-9a-fA-F]{4})");
 
-    private final ConfigCipher cipher;
-    private final Map<String, File> files = new HashMap<>();
+    /** A dedicated key takes precedence over the same property in a file, and otherwise the later key does. */
+    private static final Comparator<String> PRECEDENCE =
+            Comparator.comparing((String key) -> key.endsWith(FILE)).thenComparing(Comparator.reverseOrder());
 
-    /** The files that are currently malformed, with the reason. */
-    private final Map<String, String> faulty = new HashMap<>();
+    static final KeyProperties EMPTY = new KeyProperties(SharedMap.empty(), SharedMap.empty(), SharedMap.empty());
 
-    /** The properties affected by each key's last change. */
-    private Map<String, Set<String>> changed = Map.of();
+    private final SharedMap<String, Key> keys;
 
-    private Map<String, Set<String>> defined = Map.of();
-    private boolean begun;
+    /** The values of each property by key, highest precedence first. */
+    private final SharedMap<String, SortedMap<String, String>> definitions;
+
+    private final SharedMap<String, String> properties;
 
     /**
-     * A parsed file.
+     * A parsed key.
      *
-     * @param content its last valid content
-     * @param changed the properties affected by its last change, or all if that is unknown
+     * @param changed the properties affected by its last change, or all if that is unknown. Other properties of a file
+     *     may be overridden on purpose.
      */
-    private record File(String text, Properties content, Set<String> changed) {}
+    record Key(String text, Map<String, String> properties, Set<String> changed) {
+        static final Key ABSENT = new Key("", Map.of(), Set.of());
 
-    /** @param cipher decrypts values in files, or null to refuse them */
-    KeyProperties(@Nullable ConfigCipher cipher) {
-        this.cipher = Objects.requireNonNullElse(cipher, ConfigCipher.NO_KEY);
+        /** Returns this key as the successor of another version. */
+        Key after(Key before) {
+            Set<String> names = new HashSet<>(properties.keySet());
+            names.addAll(before.properties.keySet());
+            names.removeIf(name -> Objects.equals(before.properties.get(name), properties.get(name)));
+            return new Key(text, properties, names);
+        }
     }
 
-    /** Converts all keys. The result is unusable if a file is {@link #faulty}. */
-    Map<String, String> read(Map<String, String> values) {
-        Map<String, String> properties = new HashMap<>();
-        Map<String, String> plain = new HashMap<>();
-        Map<String, Set<String>> byKey = new HashMap<>();
-        Map<String, Set<String>> names = new HashMap<>();
-        new TreeMap<>(values).forEach((key, text) -> {
-            if (key.endsWith(FILE)) {
-                String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
-                File file = file(key, text);
-                file.content()
-                        .stringPropertyNames()
-                        .forEach(name ->
-                                properties.put(folder + name, file.content().getProperty(name)));
-                names.put(
-                        key,
-                        file.content().stringPropertyNames().stream()
-                                .map(folder::concat)
-                                .collect(Collectors.toSet()));
-                byKey.put(key, file.changed().stream().map(folder::concat).collect(Collectors.toSet()));
-            } else {
-                String name = key.replace('/', '.');
-                plain.put(name, text);
-                names.put(key, Set.of(name));
-                byKey.put(key, Set.of(name));
+    private KeyProperties(
+            SharedMap<String, Key> keys,
+            SharedMap<String, SortedMap<String, String>> definitions,
+            SharedMap<String, String> properties) {
+        this.keys = keys;
+        this.definitions = definitions;
+        this.properties = properties;
+    }
+
+    Map<String, String> properties() {
+        return properties;
+    }
+
+    /** Returns the text of a key, or null if it does not exist. */
+    @Nullable
+    String text(String name) {
+        return keys.containsKey(name) ? key(name).text() : null;
+    }
+
+    Key key(String name) {
+        return keys.getOrDefault(name, Key.ABSENT);
+    }
+
+    /** Returns the properties after these changes, in which null deletes a key. */
+    KeyProperties with(Map<String, @Nullable Key> changes) {
+        Map<String, @Nullable SortedMap<String, String>> edited = new HashMap<>();
+        Map<String, @Nullable String> values = new HashMap<>();
+        changes.forEach((key, content) -> {
+            Key change = Objects.requireNonNullElse(content, Key.ABSENT).after(key(key));
+            for (String name : change.changed()) {
+                SortedMap<String, String> before = edited.getOrDefault(name, definitions.get(name));
+                SortedMap<String, String> byKey = before == null ? new TreeMap<>(PRECEDENCE) : new TreeMap<>(before);
+                byKey.compute(key, (_, _) -> change.properties().get(name));
+                edited.put(name, byKey.isEmpty() ? null : byKey);
+                values.put(name, byKey.isEmpty() ? null : byKey.get(byKey.firstKey()));
             }
         });
-        changed = byKey;
-        defined = names;
-        begun = true;
-        files.keySet().retainAll(values.keySet());
-        faulty.keySet().retainAll(values.keySet());
-        properties.putAll(plain); // A dedicated key takes precedence over the same property in a file.
-        return Map.copyOf(properties);
-    }
-
-    /** Returns the files that are currently malformed, with the reason. */
-    Map<String, String> faulty() {
-        return Map.copyOf(faulty);
+        return new KeyProperties(keys.with(changes), definitions.with(edited), properties.with(values));
     }
 
     /**
-     * Returns the properties affected by each key's last change. Other properties of a file may be overridden on
-     * purpose. After a start the last change is unknown, so all are returned.
+     * @param cipher decrypts values in files, or null to refuse them
+     * @throws IllegalArgumentException if the key is a malformed file
      */
-    Map<String, Set<String>> changed() {
-        return changed;
-    }
-
-    private File file(String key, String text) {
-        File known = files.get(key);
-        if (known != null && known.text().equals(text)) {
-            return known;
+    static Key parse(String key, String text, @Nullable ConfigCipher cipher) {
+        Map<String, String> properties = new HashMap<>();
+        if (!key.endsWith(FILE)) {
+            properties.put(key.replace('/', '.'), text);
+            return new Key(text, properties, properties.keySet());
         }
-        Properties before = known == null ? new Properties() : known.content();
-        File file;
         try {
-            Properties now = parse(text);
-            file = new File(text, now, begun ? difference(before, now) : now.stringPropertyNames());
-            faulty.remove(key);
+            Properties content = new Properties();
+            content.load(new StringReader(text));
+            ConfigCipher keys = Objects.requireNonNullElse(cipher, ConfigCipher.NO_KEY);
+            String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
+            content.forEach((name, value) -> properties.put(folder + name, decrypted(name, value.toString(), keys)));
+            return new Key(text, properties, properties.keySet());
         } catch (IOException | IllegalArgumentException e) {
-            faulty.put(key, "cannot be parsed" + place(text) + ": " + e.getMessage());
-            file = new File(text, before, Set.of());
+            throw new IllegalArgumentException("cannot be parsed" + place(text) + ": " + e.getMessage(), e);
         }
-        files.put(key, file);
-        return file;
     }
 
-    private Properties parse(String text) throws IOException {
-        Properties content = new Properties();
-        content.load(new StringReader(text));
-        content.replaceAll((name, value) -> decrypted(name, value, cipher));
-        return content;
-    }
-
-    /** Sets the text that a file's last change replaced. Takes effect with the next {@link #read}. */
-    void compare(String key, String previous) throws IOException {
-        Properties before = parse(previous);
-        files.computeIfPresent(
-                key, (same, file) -> new File(file.text(), file.content(), difference(before, file.content())));
-    }
-
-    /** Returns the properties that each key defines. */
-    Map<String, Set<String>> defined() {
-        return defined;
-    }
-
-    private static Set<String> difference(Properties before, Properties now) {
-        Set<String> names = new HashSet<>(now.stringPropertyNames());
-        names.addAll(before.stringPropertyNames());
-        names.removeIf(name -> Objects.equals(before.getProperty(name), now.getProperty(name)));
-        return names;
-    }
-
-    private static Object decrypted(Object name, Object value, ConfigCipher cipher) {
-        if (!value.toString().startsWith(AesCipher.PREFIX)) {
+    private static String decrypted(Object name, String value, ConfigCipher cipher) {
+        if (!value.startsWith(AesCipher.PREFIX)) {
             return value;
         }
         try {
-            return cipher.decrypt(value.toString().substring(AesCipher.PREFIX.length()));
+            return cipher.decrypt(value.substring(AesCipher.PREFIX.length()));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(name + " cannot be decrypted: " + e.getMessage(), e);
         }

@@ -11,7 +11,7 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.UnusedReason;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
-import java.io.IOException;
+import io.latchkey.client.internal.config.ChangeFeed;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,9 +48,11 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private final int ordinal;
     private final List<ConfigSource> others;
     private final ClientOptions options;
-    private final KeyProperties reader;
+
     private final ReentrantLock turn = new ReentrantLock();
-    private volatile Map<String, String> properties = Map.of();
+
+    /** The release in use. */
+    private volatile KeyProperties release = KeyProperties.EMPTY;
     /** The keys whose values are not in use. Guarded by the lock. */
     private Set<String> refused = Set.of();
 
@@ -60,8 +62,11 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
 
     private final CompletableFuture<Void> firstRead = new CompletableFuture<>();
 
-    /** The keys of the release in use. Guarded by the lock. */
-    private Map<String, String> texts = Map.of();
+    /** The changes since the release in use, with null for a deletion. Guarded by the lock. */
+    private Map<String, KeyProperties.@Nullable Key> pending = new HashMap<>();
+
+    /** The files whose latest value is malformed, with the reason. Guarded by the lock. */
+    private final Map<String, String> malformed = new HashMap<>();
     /** The keys whose last change is unconfirmed, with the reason. Guarded by the lock. */
     private final Map<String, String> doubts = new HashMap<>();
 
@@ -80,7 +85,6 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         this.ordinal = Math.max(ORDINAL_MIN, ORDINAL - stronger);
         this.others = others;
         this.options = options;
-        this.reader = new KeyProperties(options.cipher());
     }
 
     /**
@@ -95,7 +99,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         boolean open = false;
         try {
             readFirst();
-            open = optional || !properties.isEmpty();
+            open = optional || !release.properties().isEmpty();
             if (!open) {
                 throw new IllegalStateException("namespace " + namespace
                         + " in latchkey.namespaces has no keys; to allow this, write optional:" + namespace);
@@ -175,101 +179,135 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     /** Updates the properties before returning, because the servers then consider the values applied. */
     private final class Follower implements ConfigListener {
         private @Nullable ConfigView view;
+        private @Nullable ChangeFeed feed;
 
         @Override
         public void onReady(ConfigView all) {
             view = all;
+            feed = ChangeFeed.of(all, Set.of());
             loaded = true;
-            read(all);
+            read(all, feed);
         }
 
         @Override
         public void onChange(ConfigChange change) {
-            if (view != null) {
-                read(view);
+            if (view != null && feed != null && feed.hasChanged()) {
+                read(view, feed);
             }
         }
     }
 
-    private void read(ConfigView view) {
+    private void read(ConfigView view, ChangeFeed feed) {
         turn.lock();
         try {
-            Map<String, UnusedReason> reasons = update(view);
-            reader.changed()
-                    .forEach((key, names) -> names.stream()
-                            .flatMap(name -> others.stream()
-                                    .filter(other -> isAbove(other, name))
-                                    .map(other -> WhyUnused.OVERRIDDEN.because(nameOf(other, name))))
-                            .findFirst()
-                            .ifPresent(reason -> reasons.putIfAbsent(key, reason)));
-            // A rollout can accept an override, which therefore must not hide a doubt.
-            reasons.keySet().removeAll(doubts.keySet());
-            Set<String> reported = new HashSet<>(reasons.keySet());
-            reported.addAll(doubts.keySet());
-            refused.stream().filter(key -> !reported.contains(key)).forEach(view::accept);
-            refused = reported;
-            reasons.forEach(view::refuse);
-            doubts.forEach(view::markUnconfirmed);
+            Map<String, ChangeFeed.Change> changes = feed.take();
+            changes.forEach(this::receive);
+            update(view);
+            report(view, changes.keySet());
         } finally {
             turn.unlock();
         }
     }
 
-    /** Applies the latest release unless a value is unusable. Returns the keys that it refuses, with the reasons. */
-    private Map<String, UnusedReason> update(ConfigView view) {
-        Map<String, String> before = properties;
-        Map<String, Set<String>> defined = reader.defined();
-        Set<String> all = view.keys();
-        Map<String, String> now = view.snapshot();
-        Map<String, String> next = reader.read(now);
-        SortedMap<String, String> found = new TreeMap<>(reader.faulty());
-        all.stream()
-                .filter(key -> key.endsWith(KeyProperties.FILE)
-                        && !now.containsKey(key)
-                        && view.getBytes(key).isPresent())
-                .forEach(key -> found.put(key, "is not valid UTF-8"));
-        Set<String> changed = new HashSet<>(texts.keySet());
-        changed.addAll(now.keySet());
-        changed.removeIf(key -> Objects.equals(texts.get(key), now.get(key)));
-        for (String key : changed) {
-            reader.defined().getOrDefault(key, Set.of()).stream()
-                    .flatMap(name -> reads.fault(name, next.getOrDefault(name, "")).stream())
+    private void receive(String key, ChangeFeed.Change change) {
+        String text = change.text();
+        pending.remove(key);
+        malformed.remove(key);
+        if (change.binary() && key.endsWith(KeyProperties.FILE)) {
+            malformed.put(key, "is not valid UTF-8");
+        } else if (!Objects.equals(text, release.text(key))) {
+            try {
+                pending.put(
+                        key,
+                        text == null
+                                ? null
+                                : KeyProperties.parse(key, text, options.cipher())
+                                        .after(release.key(key)));
+            } catch (IllegalArgumentException e) {
+                malformed.put(key, String.valueOf(e.getMessage()));
+            }
+        } else if (change.binary()) {
+            LOG.warn("Skipping {}/{}: the value is not valid UTF-8", namespace, key);
+        }
+    }
+
+    /** Applies the latest release unless a value is unusable. */
+    private void update(ConfigView view) {
+        KeyProperties next = release.with(pending);
+        SortedMap<String, String> found = new TreeMap<>(malformed);
+        for (String key : pending.keySet()) {
+            next.key(key).properties().keySet().stream()
+                    .flatMap(name -> reads.fault(name, next.properties().getOrDefault(name, "")).stream())
                     .findFirst()
-                    .ifPresent(fault -> found.putIfAbsent(key, fault));
+                    .ifPresent(fault -> found.put(key, fault));
         }
         if (!found.isEmpty() && !found.equals(faults)) {
             LOG.warn("{} applies no changes until these values are corrected: {}", this, found);
         }
         faults = found;
-        Map<String, UnusedReason> reasons = new HashMap<>();
+        doubts.keySet().removeIf(key -> pending.containsKey(key) || found.containsKey(key));
         if (found.isEmpty()) {
-            properties = next;
-            updateDoubts(view, before, defined, now);
-            texts = now;
-        } else {
-            changed.forEach(key -> reasons.put(
-                    key, WhyUnused.REFUSED.because("held back because '" + found.firstKey() + "' is unusable")));
-            found.forEach((key, fault) -> reasons.put(key, WhyUnused.REFUSED.because(fault)));
-            doubts.keySet().removeAll(reasons.keySet());
+            KeyProperties before = release;
+            release = next;
+            updateDoubts(view, before);
+            pending = new HashMap<>();
         }
-        return reasons;
     }
 
-    /** @param defined the properties that each key defined before */
-    private void updateDoubts(
-            ConfigView view, Map<String, String> before, Map<String, Set<String>> defined, Map<String, String> now) {
-        doubts.keySet().removeIf(key -> !view.hasGrayChanges() || !Objects.equals(texts.get(key), now.get(key)));
-        Set<String> keys = new HashSet<>(view.grayKeys());
-        if (view.hasGrayChanges()) {
-            texts.keySet().stream().filter(key -> !now.containsKey(key)).forEach(keys::add);
+    private void updateDoubts(ConfigView view, KeyProperties before) {
+        if (!view.hasGrayChanges()) {
+            doubts.clear();
+            return;
         }
+        Set<String> keys = new HashSet<>(view.grayKeys());
+        pending.keySet().stream().filter(key -> release.text(key) == null).forEach(keys::add);
         for (String key : keys) {
-            Stream.of(defined, reader.defined())
-                    .flatMap(names -> names.getOrDefault(key, Set.of()).stream())
-                    .flatMap(name -> reads.doubt(name, before.get(name), properties.get(name)).stream())
+            Stream.of(before, release)
+                    .flatMap(each -> each.key(key).properties().keySet().stream())
+                    .flatMap(name ->
+                            reads
+                                    .doubt(
+                                            name,
+                                            before.properties().get(name),
+                                            release.properties().get(name))
+                                    .stream())
                     .findFirst()
                     .ifPresent(reason -> doubts.put(key, reason));
         }
+    }
+
+    /** Reports on the changed keys, and again on those that were not in use. */
+    private void report(ConfigView view, Set<String> changed) {
+        Set<String> keys = new HashSet<>(refused);
+        Stream.of(changed, pending.keySet(), doubts.keySet()).forEach(keys::addAll);
+        refused = new HashSet<>();
+        for (String key : keys) {
+            // A rollout can accept an override, which therefore must not hide a doubt.
+            String doubt = doubts.get(key);
+            UnusedReason reason = whyUnused(key);
+            if (doubt != null) {
+                view.markUnconfirmed(key, doubt);
+            } else if (reason != null) {
+                view.refuse(key, reason);
+            } else {
+                view.accept(key);
+                continue;
+            }
+            refused.add(key);
+        }
+    }
+
+    private @Nullable UnusedReason whyUnused(String key) {
+        if (faults.containsKey(key) || pending.containsKey(key)) {
+            return WhyUnused.REFUSED.because(
+                    faults.getOrDefault(key, "held back because '" + faults.firstKey() + "' is unusable"));
+        }
+        return release.key(key).changed().stream()
+                .flatMap(name -> others.stream()
+                        .filter(other -> isAbove(other, name))
+                        .map(other -> WhyUnused.OVERRIDDEN.because(nameOf(other, name))))
+                .findFirst()
+                .orElse(null);
     }
 
     /** After a start with a gray file, only the properties that differ from the published file count as changed. */
@@ -279,12 +317,15 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                     view.readPublished(key).toCompletableFuture().join().orElse("");
             turn.lock();
             try {
-                reader.compare(key, published);
-                read(view);
+                if (release.text(key) != null) {
+                    KeyProperties.Key before = KeyProperties.parse(key, published, options.cipher());
+                    release = release.with(Map.of(key, release.key(key).after(before)));
+                    report(view, Set.of(key));
+                }
             } finally {
                 turn.unlock();
             }
-        } catch (CompletionException | IOException | IllegalArgumentException e) {
+        } catch (CompletionException | IllegalArgumentException e) {
             LOG.warn(
                     "Cannot compare the gray value of {}/{} with the published one, so all its properties count as changed: {}",
                     namespace,
@@ -308,17 +349,17 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
 
     @Override
     public Set<String> getPropertyNames() {
-        return properties.keySet();
+        return getProperties().keySet();
     }
 
     @Override
     public Map<String, String> getProperties() {
-        return properties;
+        return release.properties();
     }
 
     @Override
     public @Nullable String getValue(String name) {
-        String value = properties.get(name);
+        String value = getProperties().get(name);
         if (value != null) {
             reads.add(name, value);
         }
