@@ -2,10 +2,12 @@ package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.internal.config.SharedMap;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +15,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +35,18 @@ final class ChangeApplier {
     /** The keys that have changed since all steps last succeeded, oldest first. */
     private final Set<String> unapplied = new LinkedHashSet<>();
 
-    private @Nullable SortedMap<String, byte[]> received;
+    private @Nullable SharedMap<String, byte[]> received;
+
+    /** The received values that could be decrypted, and the reasons for the others. */
+    private SharedMap<String, FileContent> contents = SharedMap.empty();
+
+    private final SortedMap<String, String> undecryptable = new TreeMap<>();
 
     /** The last values that passed the check. */
-    private @Nullable SortedMap<String, FileContent> accepted;
+    private @Nullable SharedMap<String, FileContent> accepted;
 
     /** The last values for which the hook succeeded, or null if there are none to return to. */
-    private @Nullable SortedMap<String, FileContent> working;
+    private @Nullable SharedMap<String, FileContent> working;
 
     private boolean unchecked;
     /** Why the files do not have the latest values, or empty. */
@@ -74,12 +81,12 @@ final class ChangeApplier {
     }
 
     /** Applies the values. Repeating it with the same values restores files that were deleted. */
-    void apply(MirroredFiles files, SortedMap<String, byte[]> values, StagedCheck.Progress progress)
+    void apply(MirroredFiles files, SharedMap<String, byte[]> values, StagedCheck.Progress progress)
             throws IOException, InterruptedException {
         receive(values);
         try {
             if (unchecked) {
-                validate(files, values, progress);
+                validate(files, progress);
                 unchecked = false;
                 if (isRejecting()) {
                     output.accept(rejection + "; the files are unchanged");
@@ -99,23 +106,16 @@ final class ChangeApplier {
     }
 
     /** Accepts or rejects all values together, because files such as a certificate and its key must match. */
-    private void validate(MirroredFiles files, SortedMap<String, byte[]> values, StagedCheck.Progress progress)
-            throws IOException, InterruptedException {
-        SortedMap<String, FileContent> contents = new TreeMap<>();
-        for (Map.Entry<String, byte[]> value : values.entrySet()) {
-            try {
-                contents.put(value.getKey(), decryptor.decrypt(value.getKey(), value.getValue()));
-            } catch (IllegalArgumentException e) {
-                markUnapplied(value.getKey());
-                rejection = "key '" + value.getKey() + "' cannot be decrypted: " + e.getMessage();
-                rejectionExitCode = ExitCode.FAILED;
-            }
-        }
-        if (contents.size() < values.size()) {
+    private void validate(MirroredFiles files, StagedCheck.Progress progress) throws IOException, InterruptedException {
+        if (!undecryptable.isEmpty()) {
+            undecryptable.keySet().forEach(this::markUnapplied);
+            String key = undecryptable.lastKey();
+            rejection = "key '" + key + "' cannot be decrypted: " + undecryptable.get(key);
+            rejectionExitCode = ExitCode.FAILED;
             return;
         }
         // A single key without a value leaves nothing to check, and its gray value must go regardless.
-        rejectionExitCode = check == null || (files instanceof FileMirror && values.isEmpty())
+        rejectionExitCode = check == null || (files instanceof FileMirror && contents.isEmpty())
                 ? 0
                 : check.run(files, contents, progress);
         if (rejectionExitCode == 0) {
@@ -135,19 +135,35 @@ final class ChangeApplier {
         }
     }
 
-    private void receive(SortedMap<String, byte[]> values) {
-        Map<String, byte[]> before = received == null ? Map.of() : received;
-        unchecked |= received == null;
-        Stream.concat(before.keySet().stream(), values.keySet().stream())
-                .filter(key -> !Arrays.equals(before.get(key), values.get(key)))
-                .forEach(key -> {
-                    unchecked = true;
-                    markUnapplied(key);
-                });
+    private void receive(SharedMap<String, byte[]> values) {
+        SharedMap<String, byte[]> before = received == null ? SharedMap.empty() : received;
+        Map<String, @Nullable FileContent> changes = new HashMap<>();
+        for (String key : new TreeSet<>(values.differences(before))) {
+            byte[] value = values.get(key);
+            if (!Arrays.equals(before.get(key), value)) {
+                markUnapplied(key);
+                undecryptable.remove(key);
+                changes.put(key, value == null ? null : decrypt(key, value));
+            }
+        }
+        unchecked |= received == null || !changes.isEmpty();
+        contents = contents.with(changes);
         received = values;
     }
 
-    private void write(MirroredFiles files, SortedMap<String, FileContent> values) throws IOException {
+    private @Nullable FileContent decrypt(String key, byte[] value) {
+        try {
+            return decryptor.decrypt(key, value);
+        } catch (IllegalArgumentException e) {
+            undecryptable.put(key, String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    private void write(MirroredFiles files, SharedMap<String, FileContent> values) throws IOException {
+        if (hook.hasCommand()) {
+            files.recheck(); // The command must find the whole release.
+        }
         List<String> changed = files.update(values);
         onWritten.accept(changed);
         if (!changed.isEmpty() || hookDue) {

@@ -46,6 +46,10 @@ final class ChangeHook {
         this.output = output;
     }
 
+    boolean hasCommand() {
+        return command != null;
+    }
+
     /** Returns whether the command has not succeeded since the last change, also of an earlier process. */
     boolean isDue() {
         return command != null && Files.exists(mark);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.Json;
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A directory whose files mirror keys. Each file is recorded in a manifest before it is created, so that no other file
@@ -37,7 +39,7 @@ final class DirectoryMirror implements MirroredFiles {
     private final boolean overwrite;
     private final Consumer<String> output;
     private String skipped = "";
-    private final Set<String> files = new TreeSet<>();
+    private final TreeSet<String> files = new TreeSet<>();
     private final TreeSet<String> folders = new TreeSet<>();
     /** The destinations of the staged contents, by number. */
     private final List<String> stagedPaths = new ArrayList<>();
@@ -46,6 +48,11 @@ final class DirectoryMirror implements MirroredFiles {
     private boolean resumed;
     /** The file contents known to this process. */
     private final Map<String, FileContent> written = new HashMap<>();
+
+    /** The values of the last update, or null if the next one must examine all files. */
+    private @Nullable SharedMap<String, FileContent> mirrored;
+
+    private boolean recheck;
 
     private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> output) throws IOException {
         this.folder = new DirectoryWriter(root);
@@ -105,7 +112,7 @@ final class DirectoryMirror implements MirroredFiles {
     }
 
     @Override
-    public Path stage(Path directory, SortedMap<String, FileContent> values) throws IOException {
+    public Path stage(Path directory, SharedMap<String, FileContent> values) throws IOException {
         open(directory, source, false, ignored -> {}).update(values);
         Files.deleteIfExists(directory.resolve(MANIFEST));
         return directory;
@@ -127,15 +134,70 @@ final class DirectoryMirror implements MirroredFiles {
     }
 
     @Override
-    public List<String> update(SortedMap<String, FileContent> values) throws IOException {
-        SortedMap<String, FileContent> wanted = toPaths(values);
-        List<String> gone =
-                files.stream().filter(path -> !wanted.containsKey(path)).toList();
+    public void recheck() {
+        recheck = true;
+    }
+
+    @Override
+    public List<String> update(SharedMap<String, FileContent> values) throws IOException {
+        SortedMap<String, FileContent> replacements = replacements(values);
+        mirrored = null;
+        recheck = false;
+        List<String> changed;
+        if (replacements != null) {
+            changed = write(replacements, List.of());
+        } else {
+            SortedMap<String, FileContent> wanted = toPaths(values);
+            changed = write(
+                    wanted,
+                    files.stream().filter(path -> !wanted.containsKey(path)).toList());
+            written.keySet().retainAll(wanted.keySet());
+        }
+        mirrored = values;
+        return changed;
+    }
+
+    /**
+     * Returns the new contents by path if the layout stays as it is. That is not the case if a key or a file has come or
+     * gone, because the path of a key depends on the others.
+     */
+    private @Nullable SortedMap<String, FileContent> replacements(SharedMap<String, FileContent> values)
+            throws IOException {
+        SharedMap<String, FileContent> before = mirrored;
+        if (before == null) {
+            return null;
+        }
+        SortedMap<String, FileContent> replacements = new TreeMap<>();
+        for (String key : values.differences(before)) {
+            String path = written.containsKey(key) ? key : KeyPathMapper.folderValuePath(key);
+            FileContent content = values.get(key);
+            if (content == null || !before.containsKey(key) || !written.containsKey(path) || !folder.isFile(path)) {
+                return null;
+            }
+            replacements.put(path, content);
+        }
+        return (recheck || replacements.isEmpty()) && !areFilesIntact() ? null : replacements;
+    }
+
+    /** Also restores the mode of secret files. */
+    private boolean areFilesIntact() throws IOException {
+        for (Map.Entry<String, FileContent> one : written.entrySet()) {
+            if (!folder.isFile(one.getKey())) {
+                return false;
+            } else if (one.getValue().isSecret()) {
+                folder.restrictToOwner(one.getKey());
+            }
+        }
+        return true;
+    }
+
+    /** Returns the paths that have changed. */
+    private List<String> write(SortedMap<String, FileContent> wanted, List<String> gone) throws IOException {
         for (String path : gone) {
             folder.requireAccess(path);
         }
         SortedMap<String, FileContent> fresh = new TreeMap<>();
-        boolean more = false;
+        List<String> added = new ArrayList<>();
         for (Map.Entry<String, FileContent> one : wanted.entrySet()) {
             String path = one.getKey();
             FileContent content = one.getValue();
@@ -147,13 +209,26 @@ final class DirectoryMirror implements MirroredFiles {
             } else if (content.isSecret()) {
                 folder.restrictToOwner(path);
             }
-            more |= !files.contains(path);
+            if (!files.contains(path)) {
+                added.add(path);
+            }
         }
-        if (more || !fresh.isEmpty() || !gone.isEmpty()) {
-            prepare(fresh, gone, wanted.keySet());
-            finish();
+        if (!added.isEmpty() || !fresh.isEmpty() || !gone.isEmpty()) {
+            stage(fresh);
+            pendingDeletions.addAll(gone);
+            files.addAll(added);
+            boolean sameFolders = !folders.addAll(fresh.keySet().stream()
+                    .flatMap(path -> folder.missingAncestors(path).stream())
+                    .toList());
+            if (added.isEmpty() && gone.isEmpty() && fresh.size() == 1 && sameFolders && folder.isFile(MANIFEST)) {
+                stage.moveIntoPlace(
+                        0, stagedPaths.removeFirst()); // Atomic without the manifest, which lists every file.
+                stage.clear();
+            } else {
+                save(); // This commits the change, whichever process completes it.
+                finish();
+            }
         }
-        written.clear();
         written.putAll(wanted);
         List<String> changed = new ArrayList<>(gone);
         changed.addAll(fresh.keySet());
@@ -161,7 +236,7 @@ final class DirectoryMirror implements MirroredFiles {
     }
 
     /** Maps each value to its path. A directory that remains holds its key's value inside it. */
-    private SortedMap<String, FileContent> toPaths(SortedMap<String, FileContent> values) throws IOException {
+    private SortedMap<String, FileContent> toPaths(Map<String, FileContent> values) throws IOException {
         SortedMap<String, FileContent> paths = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
                 .forEach((key, path) -> paths.put(path, values.getOrDefault(key, FileContent.EMPTY)));
@@ -213,9 +288,7 @@ final class DirectoryMirror implements MirroredFiles {
         }
     }
 
-    /** Once the manifest is saved, the change is committed, whichever process completes it. */
-    private void prepare(SortedMap<String, FileContent> fresh, List<String> gone, Set<String> wanted)
-            throws IOException {
+    private void stage(SortedMap<String, FileContent> fresh) throws IOException {
         stage.clear();
         try {
             for (Map.Entry<String, FileContent> one : fresh.entrySet()) {
@@ -226,10 +299,6 @@ final class DirectoryMirror implements MirroredFiles {
             stage.clear();
             throw e;
         }
-        pendingDeletions.addAll(gone);
-        files.addAll(wanted);
-        wanted.forEach(path -> folders.addAll(folder.missingAncestors(path)));
-        save();
     }
 
     /** Creates new files before deleting old ones, except where they need the same name. */
@@ -243,7 +312,8 @@ final class DirectoryMirror implements MirroredFiles {
         }
         files.removeAll(pendingDeletions);
         for (String path : List.copyOf(folders.descendingSet())) { // Process nested directories first.
-            boolean used = files.stream().anyMatch(file -> file.startsWith(path + "/"));
+            String next = files.ceiling(path + "/");
+            boolean used = next != null && next.startsWith(path + "/");
             if (!used && folder.deleteEmptyFolder(path)) {
                 folders.remove(path);
             }

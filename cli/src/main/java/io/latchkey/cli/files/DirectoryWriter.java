@@ -91,6 +91,10 @@ final class DirectoryWriter {
         return Files.exists(file(path), LinkOption.NOFOLLOW_LINKS);
     }
 
+    boolean isFile(String path) {
+        return Files.isRegularFile(file(path));
+    }
+
     boolean hasContent(String path, byte[] value) throws IOException {
         Path file = file(path);
         return Files.isRegularFile(file)

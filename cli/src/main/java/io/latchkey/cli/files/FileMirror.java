@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.support.OwnerOnlyFiles;
+import io.latchkey.client.internal.config.SharedMap;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
  * One file that mirrors one key. Several can share a directory, which need not be writable if the file is.
@@ -44,7 +44,7 @@ final class FileMirror implements MirroredFiles {
     }
 
     @Override
-    public Path stage(Path directory, SortedMap<String, FileContent> values) throws IOException {
+    public Path stage(Path directory, SharedMap<String, FileContent> values) throws IOException {
         Path staged = directory.resolve(file.getFileName());
         FileContent value = values.get(key);
         if (value != null) {
@@ -60,7 +60,7 @@ final class FileMirror implements MirroredFiles {
 
     /** Leaves the file unchanged if the key is absent, unless a gray release has created it. */
     @Override
-    public List<String> update(SortedMap<String, FileContent> values) throws IOException {
+    public List<String> update(SharedMap<String, FileContent> values) throws IOException {
         FileContent value = values.get(key);
         if (value == null && undo.wasAbsent()) {
             List<String> deleted = isEmpty() ? List.of() : List.of(file.toString());

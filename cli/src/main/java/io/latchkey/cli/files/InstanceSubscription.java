@@ -10,9 +10,9 @@ import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.client.internal.config.SharedMap;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class InstanceSubscription {
     private @Nullable ApiClient registeredWith;
     private @Nullable ClientCredentials registeredToken;
     private JsonNode lastRejected = ApiClient.object().arrayNode();
-    private SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
+    private SharedMap<String, RemoteValues.Value> values = SharedMap.empty();
     /** The version of each key that a gray release sets or deletes. */
     private Map<String, Integer> grayVersions = Map.of();
 
@@ -81,8 +81,8 @@ final class InstanceSubscription {
     }
 
     /** Returns the values as of one release, by full key. */
-    SortedMap<String, RemoteValues.Value> values() {
-        return Collections.unmodifiableSortedMap(values);
+    SharedMap<String, RemoteValues.Value> values() {
+        return values;
     }
 
     boolean hasGrayChanges() {
@@ -152,7 +152,7 @@ final class InstanceSubscription {
     /** Reports the status and waits for changes. After a failure, the values are unchanged. */
     void poll(ApiClient client, Duration wait, Status status) throws InterruptedException {
         JsonNode page = send(client, omitted.isEmpty() ? cursor : "", wait, status);
-        SortedMap<String, RemoteValues.Value> next = new TreeMap<>(values);
+        SharedMap<String, RemoteValues.Value> next = values;
         Map<String, Integer> gray = new HashMap<>(grayVersions);
         boolean missing = isNamespaceMissing();
         Set<String> unconfirmed = null;
@@ -162,17 +162,19 @@ final class InstanceSubscription {
             }
             if (page.path("reset").asBoolean()) {
                 unconfirmed = unconfirmed == null ? heldKeys() : unconfirmed;
-                next.clear();
+                next = SharedMap.empty();
                 gray.clear();
                 missing = !page.path("namespaceExists").asBoolean(true);
             }
+            Map<String, RemoteValues.@Nullable Value> changes = new HashMap<>();
             for (JsonNode change : page.path("changes")) {
                 int version = change.path("version").asInt();
                 gray.compute(change.path("key").asText(), (key, was) -> version < -1 ? version : null);
-                next.compute(
+                changes.put(
                         change.path("key").asText(),
-                        (key, was) -> change.path("value").isNull() ? null : RemoteValues.Value.of(change));
+                        change.path("value").isNull() ? null : RemoteValues.Value.of(change));
             }
+            next = next.with(changes);
             boolean more = page.path("more").asBoolean();
             if (!more && unconfirmed != null) {
                 omitted.forEach(unconfirmed::remove);
@@ -263,7 +265,7 @@ final class InstanceSubscription {
     }
 
     private void install(RemoteValues published) {
-        values = byFullKey(published);
+        values = SharedMap.<String, RemoteValues.Value>empty().with(byFullKey(published));
         inherited = List.of();
         grayVersions = Map.of();
         namespaceMissing = published.isAbsent();

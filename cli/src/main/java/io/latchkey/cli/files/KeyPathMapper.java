@@ -26,6 +26,8 @@ final class KeyPathMapper {
     /** Identifies the internal files of {@code latchkey sync}. */
     private static final String SYNC_INTERNAL = "\\.latchkey-sync\\.(json|lock|new|due)|.*\\.latchkey-new";
 
+    private static final Pattern RESERVED = Pattern.compile("(?i)" + SYNC_INTERNAL);
+
     /** Matches the files that version control, operating systems and editors leave behind. */
     private static final Pattern IGNORED =
             Pattern.compile("(?i)\\.git|\\.gitkeep|\\.gitignore|\\.gitattributes|\\.svn|\\.hg"
@@ -76,8 +78,7 @@ final class KeyPathMapper {
 
     /** Returns whether {@code latchkey sync} can store the key as a file. */
     static boolean isSyncable(String key) {
-        return !("/" + key).endsWith(OWN_VALUE)
-                && Arrays.stream(key.split("/")).noneMatch(name -> name.matches("(?i)" + SYNC_INTERNAL));
+        return !("/" + key).endsWith(OWN_VALUE) && Arrays.stream(key.split("/")).noneMatch(RESERVED.asMatchPredicate());
     }
 
     /** Returns whether any name in the path excludes the file from being a key. */

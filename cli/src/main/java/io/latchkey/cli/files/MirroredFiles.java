@@ -1,9 +1,9 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedMap;
 
 /** Files that mirror keys. */
 interface MirroredFiles {
@@ -17,12 +17,15 @@ interface MirroredFiles {
     boolean isResumed();
 
     /**
-     * Updates the files to match the values.
+     * Updates the files to match the values. Repeating it with the same values restores files that were deleted.
      *
      * @return the changed paths
      */
-    List<String> update(SortedMap<String, FileContent> values) throws IOException;
+    List<String> update(SharedMap<String, FileContent> values) throws IOException;
+
+    /** Lets the next update restore deleted files, even if values have changed. */
+    default void recheck() {}
 
     /** Writes the files for these values into an empty directory. Returns the staged file or directory. */
-    Path stage(Path directory, SortedMap<String, FileContent> values) throws IOException;
+    Path stage(Path directory, SharedMap<String, FileContent> values) throws IOException;
 }

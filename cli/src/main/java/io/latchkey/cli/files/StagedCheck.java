@@ -1,12 +1,12 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ record StagedCheck(String command, ShellRunner shell) {
     }
 
     /** Returns the exit code of the command, or 0 if the change produces no file to check. */
-    int run(MirroredFiles target, SortedMap<String, FileContent> values, Progress progress)
+    int run(MirroredFiles target, SharedMap<String, FileContent> values, Progress progress)
             throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("latchkey-sync-"); // readable only by its owner
         try {

@@ -157,7 +157,12 @@ final class SyncLoop {
                         client,
                         Duration.ZERO,
                         unwritten ? InstanceSubscription.Status.PENDING : status(mirror, applier, Duration.ZERO));
+                long checkedNanos = System.nanoTime();
                 while (true) {
+                    if (System.nanoTime() - checkedNanos >= CHECK_INTERVAL.toNanos()) {
+                        mirror.recheck();
+                        checkedNanos = System.nanoTime();
+                    }
                     apply(client, mirror, applier);
                     reportRecovery(applier.isRejecting());
                     printOnce(subscription.values().isEmpty(), applier.isRejecting());

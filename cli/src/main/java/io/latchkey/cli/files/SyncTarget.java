@@ -3,14 +3,16 @@ package io.latchkey.cli.files;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,11 @@ final class SyncTarget implements AutoCloseable {
 
     /** The gray releases in the values that were last written. */
     private Map<String, Integer> gray = Map.of();
+
+    /** The values for a directory, and those of the subscription that they were selected from. */
+    private SharedMap<String, byte[]> selected = SharedMap.empty();
+
+    private SharedMap<String, RemoteValues.Value> received = SharedMap.empty();
 
     /** Null until the directory has been created. */
     private @Nullable FolderLock lock;
@@ -123,28 +130,31 @@ final class SyncTarget implements AutoCloseable {
     }
 
     /** Returns the values that become files, by their names under the source. */
-    SortedMap<String, byte[]> values(InstanceSubscription subscription) throws IOException {
-        SortedMap<String, byte[]> values = new TreeMap<>();
-        subscription.values().forEach((key, value) -> {
-            if (!key.startsWith(from.key())) {
-                return;
-            }
-            String name = key.substring(from.key().length());
-            if (single == null ? KeyPathMapper.isSyncable(name) : name.equals(single.key())) {
-                values.put(name, value.bytes());
-            } else if (single == null && skippedKeys.add(name)) {
-                notes.accept("skipped key '" + name + "': its file name is reserved");
-            }
-        });
+    SharedMap<String, byte[]> values(InstanceSubscription subscription) throws IOException {
         if (single != null) {
-            byte[] beforeGray = single.undo.content();
-            if (values.isEmpty() && beforeGray != null) {
-                values.put(single.key(), beforeGray);
-            } else if (!values.isEmpty() && subscription.isGray(from.key() + single.key())) {
+            RemoteValues.Value value = subscription.values().get(from.key() + single.key());
+            byte[] content = value == null ? single.undo.content() : value.bytes();
+            if (value != null && subscription.isGray(from.key() + single.key())) {
                 single.undo.begin();
             }
+            return SharedMap.<String, byte[]>empty().with(Collections.singletonMap(single.key(), content));
         }
-        return values;
+        Map<String, byte @Nullable []> changes = new HashMap<>();
+        for (String key : new TreeSet<>(subscription.values().differences(received))) {
+            if (!key.startsWith(from.key())) {
+                continue;
+            }
+            String name = key.substring(from.key().length());
+            RemoteValues.Value value = subscription.values().get(key);
+            if (KeyPathMapper.isSyncable(name)) {
+                changes.put(name, value == null ? null : value.bytes());
+            } else if (skippedKeys.add(name)) {
+                notes.accept("skipped key '" + name + "': its file name is reserved");
+            }
+        }
+        received = subscription.values();
+        selected = selected.with(changes);
+        return selected;
     }
 
     /** Returns whether the source is a key without a value. */

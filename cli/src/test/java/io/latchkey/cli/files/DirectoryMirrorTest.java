@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class DirectoryMirrorTest {
         SortedMap<String, FileContent> contents = new TreeMap<>();
         values.forEach(
                 (key, value) -> contents.put(key, new FileContent(value.getBytes(StandardCharsets.UTF_8), secret)));
-        return mirror.update(contents);
+        return mirror.update(SharedMap.<String, FileContent>empty().with(contents));
     }
 
     /** Returns the files in the directory, excluding the mirror's state file. */
@@ -87,6 +88,25 @@ class DirectoryMirrorTest {
         update(mirror, Map.of());
         assertThat(files()).isEmpty();
         assertThat(dir.resolve("a")).doesNotExist();
+    }
+
+    @Test
+    void a_new_value_touches_only_its_file_until_the_next_check() throws IOException {
+        DirectoryMirror mirror = open();
+        FileContent one = FileContent.plain(new byte[] {'1'});
+        SharedMap<String, FileContent> values =
+                SharedMap.<String, FileContent>empty().with(Map.of("a", one, "a/b", one, "c", one));
+        mirror.update(values);
+        Files.delete(dir.resolve("c"));
+        Files.writeString(dir.resolve(".latchkey-sync.json"), "not rewritten");
+
+        assertThat(mirror.update(values.with(Map.of("a", FileContent.EMPTY)))).containsExactly("a/.value");
+        assertThat(files()).isEqualTo(Map.of("a/.value", "", "a/b", "1"));
+        assertThat(dir.resolve(".latchkey-sync.json")).hasContent("not rewritten");
+
+        mirror.recheck();
+        assertThat(mirror.update(values)).containsExactly("a/.value", "c");
+        assertThat(open().keys()).containsExactly("a", "a/b", "c");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.latchkey.client.internal.config.SharedMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -20,10 +21,10 @@ import org.junit.jupiter.api.Test;
 class ForeignFileSystemsTest {
     private final List<String> warnings = new ArrayList<>();
 
-    private static SortedMap<String, FileContent> values(Map<String, String> texts) {
+    private static SharedMap<String, FileContent> values(Map<String, String> texts) {
         SortedMap<String, FileContent> values = new TreeMap<>();
         texts.forEach((key, text) -> values.put(key, FileContent.plain(text.getBytes(StandardCharsets.UTF_8))));
-        return values;
+        return SharedMap.<String, FileContent>empty().with(values);
     }
 
     private static Path directory(FileSystem files) {
