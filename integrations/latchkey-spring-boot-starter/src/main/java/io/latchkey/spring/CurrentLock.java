@@ -2,7 +2,7 @@ package io.latchkey.spring;
 
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.LockLease;
-import io.latchkey.spring.internal.locked.HeldLocks;
+import java.util.function.Supplier;
 
 /**
  * A bean that gives a {@link Locked} method access to its lock. Thread-safe.
@@ -19,10 +19,11 @@ import io.latchkey.spring.internal.locked.HeldLocks;
  * {@code LockLease.class}.
  */
 public final class CurrentLock {
-    private final HeldLocks held;
+    private final Supplier<LockLease> innermost;
 
-    CurrentLock(HeldLocks held) {
-        this.held = held;
+    /** Creates the bean, which the starter normally does. The argument implements {@link #lease}. */
+    public CurrentLock(Supplier<LockLease> innermost) {
+        this.innermost = innermost;
     }
 
     /**
@@ -31,7 +32,7 @@ public final class CurrentLock {
      * @throws IllegalStateException if no such method is running on this thread
      */
     public LockLease lease() {
-        return held.innermost();
+        return innermost.get();
     }
 
     /**

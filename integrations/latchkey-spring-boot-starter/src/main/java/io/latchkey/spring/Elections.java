@@ -1,8 +1,8 @@
 package io.latchkey.spring;
 
 import io.latchkey.client.Leadership;
-import io.latchkey.spring.internal.election.ElectionTerms;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A bean that reports whether this instance leads the elections in {@code latchkey.elections}. Its methods do not block
@@ -16,9 +16,10 @@ import java.util.Optional;
  * }</pre>
  */
 public final class Elections {
-    private final ElectionTerms terms;
+    private final Function<String, Optional<Leadership>> terms;
 
-    Elections(ElectionTerms terms) {
+    /** Creates the bean, which the starter normally does. The argument implements {@link #leadership}. */
+    public Elections(Function<String, Optional<Leadership>> terms) {
         this.terms = terms;
     }
 
@@ -38,6 +39,6 @@ public final class Elections {
      * @throws IllegalArgumentException if the election is not listed in {@code latchkey.elections}
      */
     public Optional<Leadership> leadership(String election) {
-        return terms.current(election);
+        return terms.apply(election);
     }
 }

@@ -53,7 +53,7 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
      *
      * @param client is invoked when a lock is first used
      */
-    LatchkeyLockProvider(Supplier<LockClient> client, String prefix) {
+    public LatchkeyLockProvider(Supplier<LockClient> client, String prefix) {
         this.client = client;
         this.prefix = prefix;
     }

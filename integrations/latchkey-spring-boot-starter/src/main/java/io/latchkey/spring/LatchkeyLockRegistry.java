@@ -45,8 +45,12 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
         this(() -> client, prefix);
     }
 
-    /** @param client called when a lock is first used */
-    LatchkeyLockRegistry(Supplier<LockClient> client, String prefix) {
+    /**
+     * Creates a registry that connects lazily.
+     *
+     * @param client is invoked when a lock is first used
+     */
+    public LatchkeyLockRegistry(Supplier<LockClient> client, String prefix) {
         this.client = client;
         this.prefix = prefix;
     }

@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.internal.connection.ClientOptionsMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param failoverFile a file whose values override published configuration, or null for none
  * @param cipher the keys for decrypting values
  */
-@ConfigurationProperties(ClientOptionsMapper.PREFIX)
+@ConfigurationProperties("latchkey")
 public record LatchkeyProperties(
         @DefaultValue("localhost:2181") String servers,
         @Nullable String token,

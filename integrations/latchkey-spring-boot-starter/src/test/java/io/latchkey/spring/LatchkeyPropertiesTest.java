@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ClientOptions;
+import io.latchkey.spring.autoconfigure.LocksAutoConfiguration;
 import io.latchkey.spring.internal.connection.ClientOptionsMapper;
 import io.latchkey.spring.internal.connection.UnknownProperties;
 import io.latchkey.spring.internal.environment.EnabledProperty;

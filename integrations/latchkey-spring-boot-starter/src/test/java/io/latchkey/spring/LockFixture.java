@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import io.latchkey.test.LatchkeyServer;
 import java.time.Duration;
 import java.util.HashMap;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.LoggerContext;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigValue;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import io.latchkey.test.LatchkeyServer;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;

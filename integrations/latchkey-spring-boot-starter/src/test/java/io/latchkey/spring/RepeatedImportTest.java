@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import io.latchkey.test.LatchkeyServer;
 import io.latchkey.test.LatchkeyTest;
 import java.io.IOException;

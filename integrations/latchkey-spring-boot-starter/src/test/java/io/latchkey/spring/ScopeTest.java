@@ -7,6 +7,8 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LeaderElection;
 import io.latchkey.client.LockClient;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
+import io.latchkey.spring.autoconfigure.LocksAutoConfiguration;
 import io.latchkey.test.LatchkeyServer;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,6 +14,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.latchkey.client.testing.Repository.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -30,6 +32,7 @@ import io.latchkey.zab.core.InvariantViolationError;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zxid;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.nio.ByteOrder;
 import java.security.SecureRandom;
@@ -104,6 +107,14 @@ class ArchitectureRulesTest {
             .ignoreDependency(
                     resideInAnyPackage("io.latchkey.client", "io.latchkey.client.session"),
                     resideInAPackage("io.latchkey.client.internal.."));
+
+    /** The starter is not on the class path, because it needs Spring. */
+    @ArchTest
+    static void the_files_and_packages_of_the_starter_are_acyclic(JavaClasses ignored) throws IOException {
+        SourceCycles cycles = new SourceCycles(ROOT.resolve("integrations/latchkey-spring-boot-starter/src/main/java"));
+        assertThat(cycles.betweenFiles()).isEmpty();
+        assertThat(cycles.betweenPackages()).isEmpty();
+    }
 
     @ArchTest
     static final ArchRule NO_SYNCHRONIZED = methods().should().notHaveModifier(JavaModifier.SYNCHRONIZED);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -29,7 +30,8 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
     private final ReadTracker reads;
     private final Map<String, BeanRecord> records = new LinkedHashMap<>();
     private final List<BeanRecord> scoped = new CopyOnWriteArrayList<>();
-    private volatile @Nullable Thread validating;
+    private final Map<BeanRecord, PropertiesBeanTarget> propertiesBeans = new ConcurrentHashMap<>();
+    public final ValidationMode validation = new ValidationMode();
 
     public BeanObserver(ConfigurableListableBeanFactory beans, ReadTracker reads) {
         this.beans = beans;
@@ -85,14 +87,10 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
         return beans.containsSingleton(name) || beans.isCurrentlyInCreation(name);
     }
 
-    /** Runs Spring Boot's binding with every property skipped, which leaves only its validation. */
-    void validateOnly(Runnable binding) {
-        validating = Thread.currentThread();
-        try {
-            reads.muted(binding);
-        } finally {
-            validating = null;
-        }
+    /** Returns null unless the bean is a singleton {@code @ConfigurationProperties} JavaBean. */
+    @Nullable
+    PropertiesBeanTarget propertiesOf(BeanRecord bean) {
+        return propertiesBeans.get(bean);
     }
 
     /** Spring calls this only for the first instance of a bean definition. */
@@ -163,6 +161,9 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
         synchronized (records) {
             bean = records.get(name);
             if (bean == null || lifetime == Lifetime.SINGLETON) {
+                if (bean != null) {
+                    propertiesBeans.remove(bean);
+                }
                 bean = new BeanRecord(name, lifetime, beans);
                 bean.lookedUpLater = reads.isRunning() && currentBean() == null;
                 records.put(name, bean);
@@ -189,7 +190,7 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
 
     /** Observes one binding of a {@code @ConfigurationProperties} bean. */
     private final class BindingObserver extends AbstractBindHandler {
-        private final boolean skipProperties = Thread.currentThread().equals(validating);
+        private final boolean skipProperties = validation.isActive();
         private final @Nullable BeanRecord bean = currentBean();
 
         BindingObserver(BindHandler parent) {
@@ -210,7 +211,8 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
                     PropertiesBeanTarget properties =
                             new PropertiesBeanTarget(bean, target.getValue().get(), target, annotation, true);
                     reads.muted(() -> properties.captureDefaults(context.getSources()));
-                    bean.properties = properties;
+                    bean.slots = properties.slots();
+                    propertiesBeans.put(bean, properties);
                 }
             }
             return super.onStart(name, target, context);
@@ -222,7 +224,7 @@ public final class BeanObserver implements InstantiationAwareBeanPostProcessor {
                 throws Exception {
             if (bean != null && context.getDepth() == 0) {
                 bean.binding = false;
-                PropertiesBeanTarget properties = bean.properties;
+                PropertiesBeanTarget properties = propertiesOf(bean);
                 if (properties != null) {
                     reads.muted(properties::captureBound);
                 }

@@ -5,6 +5,7 @@ import io.latchkey.spring.internal.environment.Lookups;
 import io.latchkey.spring.internal.environment.PropertyChanges;
 import io.latchkey.spring.internal.environment.PropertySnapshot;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,7 +59,9 @@ public final class BeanRecord implements BeanReader {
 
     volatile @Nullable Class<?> type;
     volatile @Nullable ConfigurationPropertyName prefix;
-    volatile @Nullable PropertiesBeanTarget properties;
+
+    /** The properties of a JavaBean that the refresher updates in place, as a live view. */
+    volatile Collection<PropertySlot> slots = List.of();
     /** The values that Spring or the refresher last bound. */
     final BoundValues values = new BoundValues();
 
@@ -172,10 +175,7 @@ public final class BeanRecord implements BeanReader {
         if (instance instanceof LiveRecord<?> && root != null) {
             found.addAll(changes.affecting(root, bound));
         }
-        PropertiesBeanTarget target = properties;
-        if (target != null) {
-            target.slots().forEach(slot -> found.addAll(slot.inputs(changes)));
-        }
+        slots.forEach(slot -> found.addAll(slot.inputs(changes)));
         return found;
     }
 }

@@ -44,9 +44,13 @@ final class ConnectionPoolTarget implements RefreshTarget, PropertiesBeanTarget.
     /** The member of {@link #settings} from which the pool got its address and credentials. */
     private final @Nullable PropertiesBeanTarget origin;
 
-    ConnectionPoolTarget(BeanRecord record, DataSource pool, List<PropertiesBeanTarget> settings) {
+    ConnectionPoolTarget(
+            BeanRecord record,
+            DataSource pool,
+            @Nullable PropertiesBeanTarget own,
+            List<PropertiesBeanTarget> settings) {
         this.record = record;
-        this.own = record.properties;
+        this.own = own;
         this.settings = settings;
         this.hikari = HIKARI_PRESENT ? Hikari.of(pool) : null;
         this.origin = settings.stream().filter(this::isOrigin).findFirst().orElse(null);

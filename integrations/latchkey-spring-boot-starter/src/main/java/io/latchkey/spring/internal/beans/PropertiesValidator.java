@@ -117,7 +117,8 @@ final class PropertiesValidator {
                 ConfigurationPropertiesBindingPostProcessor.BEAN_NAME,
                 ConfigurationPropertiesBindingPostProcessor.class);
         try {
-            round.observer.validateOnly(() -> binding.postProcessBeforeInitialization(subject, beanName));
+            round.validation.run(
+                    () -> round.reads.muted(() -> binding.postProcessBeforeInitialization(subject, beanName)));
             return null;
         } catch (RuntimeException e) {
             Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);

@@ -20,7 +20,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class ReconciliationRound {
     public final ConfigurableApplicationContext context;
     public final ReadTracker reads;
-    final BeanObserver observer;
+    final ValidationMode validation;
     public final PropertySnapshot desired;
     public final List<ConfigurationPropertySource> sources = new ArrayList<>();
 
@@ -31,10 +31,13 @@ public final class ReconciliationRound {
     private final List<Runnable> lastWrites = new ArrayList<>();
 
     public ReconciliationRound(
-            ConfigurableApplicationContext context, ReadTracker reads, BeanObserver observer, TrialBinders binders) {
+            ConfigurableApplicationContext context,
+            ReadTracker reads,
+            ValidationMode validation,
+            TrialBinders binders) {
         this.context = context;
         this.reads = reads;
-        this.observer = observer;
+        this.validation = validation;
         this.desired = reads.snapshot();
         this.binder = SingletonSupplier.of(binders::newBinder);
         binders.sources().forEach(sources::add);

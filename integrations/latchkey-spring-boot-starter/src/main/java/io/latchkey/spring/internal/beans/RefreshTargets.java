@@ -45,6 +45,7 @@ public final class RefreshTargets {
             ScopedBeanTarget.class);
 
     private final BeanGraph graph;
+    private final BeanObserver observer;
     private final RecordBinder binder;
     private final ConfigurableListableBeanFactory beans;
     private final Map<BeanRecord, List<RefreshTarget>> observed = new LinkedHashMap<>();
@@ -55,7 +56,8 @@ public final class RefreshTargets {
     private final List<RefreshTarget> all = new ArrayList<>();
     private @Nullable LogLevelTarget logLevels;
 
-    public RefreshTargets(ApplicationContext context, BeanGraph graph) {
+    public RefreshTargets(ApplicationContext context, BeanGraph graph, BeanObserver observer) {
+        this.observer = observer;
         this.binder = new RecordBinder(context);
         this.graph = graph;
         this.beans = graph.beans;
@@ -74,7 +76,7 @@ public final class RefreshTargets {
                 factory.destroySingleton(value.beanName());
             }
         }
-        if (!graph.update(round.observer.records()) && !all.isEmpty()) {
+        if (!graph.update(observer.records()) && !all.isEmpty()) {
             return;
         }
         LoggingSystem logging = beans.getBeanProvider(LoggingSystem.class).getIfUnique();
@@ -122,8 +124,9 @@ public final class RefreshTargets {
         List<RefreshTarget> targets =
                 new ArrayList<>(valuesOf(record, ClassUtils.getUserClass(instance), definition, round));
         ConfigurationPropertyName prefix = record.prefix;
-        if (record.properties != null) {
-            targets.add(record.properties);
+        PropertiesBeanTarget own = observer.propertiesOf(record);
+        if (own != null) {
+            targets.add(own);
         } else if (prefix != null && RecordBinder.isConstructorBound(definition)) {
             targets.add(new ValueObjectTarget(record, ClassUtils.getUserClass(instance), prefix, binder, graph));
         } else {
@@ -132,12 +135,13 @@ public final class RefreshTargets {
         if (instance instanceof DataSource pool) {
             List<PropertiesBeanTarget> settings = new ArrayList<>();
             for (BeanRecord each : graph.dependenciesOf(record, other -> !(other.instance instanceof DataSource))) {
-                if (each.properties != null && ConnectionPoolTarget.isDataSourceProperties(each.properties.bean)) {
-                    settings.add(each.properties);
+                PropertiesBeanTarget properties = observer.propertiesOf(each);
+                if (properties != null && ConnectionPoolTarget.isDataSourceProperties(properties.bean)) {
+                    settings.add(properties);
                 }
             }
-            if (record.properties != null || !settings.isEmpty()) {
-                targets.add(new ConnectionPoolTarget(record, pool, settings));
+            if (own != null || !settings.isEmpty()) {
+                targets.add(new ConnectionPoolTarget(record, pool, own, settings));
             }
         }
         return targets;

@@ -87,7 +87,7 @@ record DocumentReader(String location, Set<String> configNames, ConfigCipher cip
                 properties.put(folder + each, decrypted(property, value));
             }
         });
-        return new PropertyDocument(name, key, Collections.unmodifiableMap(properties), activation, profile, Map.of());
+        return new PropertyDocument(name, key, Collections.unmodifiableMap(properties), activation, profile);
     }
 
     private Object decrypted(ConfigurationPropertyName property, Object value) {

@@ -2,20 +2,11 @@ package io.latchkey.spring.internal.document;
 
 import io.latchkey.client.ConfigCipher;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.origin.Origin;
-import org.springframework.boot.origin.OriginTrackedValue;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
@@ -23,19 +14,6 @@ import org.springframework.core.NestedExceptionUtils;
  * such as {@code pool/sizes.yaml}, is parsed as a file whose properties are under {@code pool}. Stateless.
  */
 public final class NamespaceReader {
-    /** By name, except that {@code .properties} overrides YAML of the same base name, as in Spring Boot. */
-    private static final Comparator<String> KEY_ORDER = Comparator.comparing(
-            key -> key.endsWith(".properties") ? key.replaceFirst("\\.properties$", ".yml~") : key);
-
-    /** Identifies the key in Spring Boot's binding errors. */
-    private record KeyOrigin(String key) implements Origin {
-        @Override
-        public String toString() {
-            return key;
-        }
-    }
-
-    private final String location;
     private final DocumentReader files;
 
     /**
@@ -44,16 +22,12 @@ public final class NamespaceReader {
      * @param cipher decrypts values in files
      */
     public NamespaceReader(String location, Set<String> configNames, ConfigCipher cipher) {
-        this.location = location;
+
         this.files = new DocumentReader(location, configNames, cipher);
     }
 
     public boolean isFile(String key) {
         return files.isFile(key);
-    }
-
-    public static String propertyOf(String key) {
-        return key.replace('/', '.');
     }
 
     /**
@@ -70,30 +44,15 @@ public final class NamespaceReader {
                 throw new UnreadableKeysException(List.of(ParseErrors.describe(name, text, e)));
             }
         }
-        if (DocumentReader.belongsInFile(ConfigurationPropertyName.adapt(propertyOf(key), '.'))) {
+        if (DocumentReader.belongsInFile(ConfigurationPropertyName.adapt(PlainProperties.propertyOf(key), '.'))) {
             throw new UnreadableKeysException(List.of(name + ": this property must be set in a file"));
         }
         return new KeyContent(text, List.of());
     }
 
-    /** Returns the documents of the files in key order, then one for all other keys. Later documents take precedence. */
-    public List<PropertyDocument> documents(Map<String, KeyContent> contents) {
-        List<PropertyDocument> documents = new ArrayList<>();
-        Map<String, Object> properties = new TreeMap<>();
-        Map<String, String> keys = new HashMap<>();
-        contents.keySet().stream().sorted(KEY_ORDER).forEach(key -> {
-            KeyContent content = Objects.requireNonNull(contents.get(key));
-            if (isFile(key)) {
-                documents.addAll(content.documents());
-            } else if (!key.isEmpty()) {
-                Origin origin = new KeyOrigin(files.nameOf(key));
-                properties.put(propertyOf(key), OriginTrackedValue.of(content.text(), origin));
-                keys.put(propertyOf(key), key);
-            }
-        });
-        documents.add(new PropertyDocument(
-                location, null, Collections.unmodifiableMap(properties), ActivationCondition.ALWAYS, null, keys));
-        return documents;
+    /** Returns the content of the namespace without any keys. */
+    public NamespaceContent empty() {
+        return new NamespaceContent(files);
     }
 
     /** Describes a parse error with its line number, without quoting the file. */

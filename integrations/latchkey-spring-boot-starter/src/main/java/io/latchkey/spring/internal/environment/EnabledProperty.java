@@ -43,7 +43,7 @@ public final class EnabledProperty {
     public static void checkConsistent(ConfigurableEnvironment environment) {
         boolean skipped = environment.getPropertySources().contains(SKIPPED_IMPORTS);
         boolean loaded =
-                NamespaceSource.in(environment).stream().anyMatch(source -> !source.namespace.reads.hasContext());
+                ImportedNamespace.in(environment).stream().anyMatch(namespace -> !namespace.reads.hasContext());
         boolean enabled = (skipped || loaded) && isEnabled(environment);
         if (enabled ? skipped : loaded) {
             throw new IllegalStateException(

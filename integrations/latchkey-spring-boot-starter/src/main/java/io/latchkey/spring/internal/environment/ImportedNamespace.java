@@ -1,11 +1,11 @@
 package io.latchkey.spring.internal.environment;
 
-import io.latchkey.client.ConfigEntry;
-import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
+import io.latchkey.client.internal.config.ChangeFeed;
 import io.latchkey.spring.internal.document.KeyContent;
+import io.latchkey.spring.internal.document.NamespaceContent;
 import io.latchkey.spring.internal.document.NamespaceReader;
 import io.latchkey.spring.internal.document.PropertyDocument;
 import io.latchkey.spring.internal.document.UnreadableKeysException;
@@ -14,7 +14,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -33,26 +36,30 @@ import org.springframework.core.env.PropertySource;
  * <em>accepted</em>; only accepted content is in the environment. Each document is a separate property source, so that
  * lists and imports behave as they do in files. Not thread-safe.
  */
-public final class ImportedNamespace {
+public final class ImportedNamespace implements Namespace {
 
     public final LatchkeyResource resource;
     public final ReadTracker reads;
 
     private final NamespaceReader reader;
     private final Map<String, NamespaceSource> sources = new LinkedHashMap<>();
-    private final Map<String, KeyContent> accepted = new TreeMap<>();
+    private NamespaceContent accepted;
+    private NamespaceContent staged;
     private final Map<String, PendingChange> pending = new TreeMap<>();
+
+    /** Changes that have not been parsed yet. They stay here if a parser throws an error, so that none is lost. */
+    private final Map<String, ChangeFeed.Change> received = new TreeMap<>();
 
     /** For the files that were gray at startup, the properties that differ from the published file. */
     private final Map<ImportedKey, Set<String>> grayAtStartup = new HashMap<>();
 
     /** Keys whose published value is malformed, with the reason. */
-    private Map<String, String> unreadable = Map.of();
+    private final Map<String, String> unreadable = new TreeMap<>();
 
     /** Keys with binary values, which define no property. */
-    private Set<String> binary = Set.of();
+    private final Set<String> binary = new HashSet<>();
 
-    private volatile Map<String, String> published = Map.of();
+    private final Set<String> published = ConcurrentHashMap.newKeySet();
     private volatile List<NamespaceSource> committed = List.of();
     private volatile boolean startedGray;
     private volatile boolean loadedLive;
@@ -61,6 +68,29 @@ public final class ImportedNamespace {
         this.resource = resource;
         this.reads = reads;
         this.reader = new NamespaceReader(resource.toString(), resource.configNames, resource.cipher());
+        this.accepted = reader.empty();
+        this.staged = accepted;
+    }
+
+    /** Returns the namespaces that have a source in an environment, highest precedence first. */
+    public static List<ImportedNamespace> in(ConfigurableEnvironment environment) {
+        return NamespaceSource.in(environment).stream()
+                .map(source -> (ImportedNamespace) source.namespace)
+                .distinct()
+                .toList();
+    }
+
+    /** Captures the sources as the calling thread sees them, at the cost of their changes since an earlier snapshot. */
+    public static PropertySnapshot capture(
+            ConfigurableEnvironment environment, List<ImportedNamespace> namespaces, PropertySnapshot earlier) {
+        Set<NamespaceSource> all = new LinkedHashSet<>(NamespaceSource.in(environment));
+        namespaces.forEach(namespace -> all.addAll(namespace.sources()));
+        return earlier.next(all);
+    }
+
+    @Override
+    public LatchkeyResource resource() {
+        return resource;
     }
 
     /**
@@ -74,16 +104,17 @@ public final class ImportedNamespace {
         startedGray = view != null && view.hasGrayChanges();
         if (view != null) {
             loadedLive = view.state() == ConfigView.State.LIVE;
-            read(view);
+            read(ChangeFeed.of(view, Set.of()).take());
         }
         if (!unreadable.isEmpty()) {
             throw new UnreadableKeysException(List.copyOf(unreadable.values()));
         }
+        staged = contentWith(pending());
         accept(pending());
         if (view != null) {
             view.grayKeys().stream().filter(reader::isFile).forEach(key -> compareWithPublished(view, key, log));
         }
-        for (PropertyDocument document : reader.documents(accepted)) {
+        for (PropertyDocument document : accepted.documents()) {
             sources.put(document.name(), new NamespaceSource(this, document.name(), document));
         }
         committed = List.copyOf(sources.values());
@@ -120,43 +151,41 @@ public final class ImportedNamespace {
         return Map.copyOf(grayAtStartup);
     }
 
-    /** Reads what is published and updates the pending changes. */
-    public void read(ConfigView view) {
-        Map<String, String> texts = view.snapshot();
-        Map<String, String> problems = new TreeMap<>();
-        Set<String> others = new HashSet<>(view.keys());
-        others.removeIf(key -> texts.containsKey(key) || !isBinary(view, key));
-        for (String key : others) {
-            if (reader.isFile(key) || accepted.containsKey(key)) {
-                problems.put(key, new ImportedKey(this, key) + " is not valid UTF-8; publish it as UTF-8");
-            }
+    /** Takes note of what has been published, and updates the pending changes. */
+    public void read(Map<String, ChangeFeed.Change> changes) {
+        received.putAll(changes);
+        for (Iterator<Map.Entry<String, ChangeFeed.Change>> all =
+                        received.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<String, ChangeFeed.Change> each = all.next();
+            read(each.getKey(), each.getValue());
+            all.remove();
         }
-        Map<String, PendingChange> before = new HashMap<>(pending);
-        pending.clear();
-        for (String key : PropertyChanges.union(texts, accepted)) {
-            String text = texts.get(key);
-            if (problems.containsKey(key) || Objects.equals(text, textOf(accepted.get(key)))) {
-                continue;
-            }
-            PendingChange known = before.get(key);
+    }
+
+    private void read(String key, ChangeFeed.Change change) {
+        include(published, key, !change.isDeletion());
+        include(binary, key, change.binary());
+        unreadable.remove(key);
+        PendingChange known = pending.remove(key);
+        String text = change.text();
+        if (change.binary() && (reader.isFile(key) || accepted.get(key) != null)) {
+            unreadable.put(key, new ImportedKey(this, key) + " is not valid UTF-8; publish it as UTF-8");
+        } else if (!Objects.equals(text, textOf(accepted.get(key)))) {
             try {
                 boolean same = known != null && Objects.equals(text, textOf(known.content()));
                 pending.put(key, same ? known : new PendingChange(new ImportedKey(this, key), parse(key, text)));
             } catch (UnreadableKeysException e) {
-                problems.put(key, String.valueOf(e.getMessage()));
+                unreadable.put(key, String.valueOf(e.getMessage()));
             }
         }
-        unreadable = problems;
-        binary = others;
-        published = texts;
     }
 
-    private static boolean isBinary(ConfigView view, String key) {
-        try {
-            view.entry(key);
-            return false; // It has just been created, so another refresh follows.
-        } catch (ConfigFormatException _) {
-            return true;
+    private static void include(Set<String> keys, String key, boolean included) {
+        if (included) {
+            keys.add(key);
+        } else {
+            keys.remove(key);
         }
     }
 
@@ -168,11 +197,6 @@ public final class ImportedNamespace {
     /** Returns the keys whose values are ignored because they are not text. */
     public Set<String> binaryKeys() {
         return binary;
-    }
-
-    /** Returns the name of the namespace on the servers, which several imports can share. */
-    public String serverName() {
-        return resource.prefix.split("/", 2)[0];
     }
 
     /** Returns whether the application started with values from a server. Thread-safe. */
@@ -188,17 +212,6 @@ public final class ImportedNamespace {
         return content == null ? null : content.text();
     }
 
-    /** Returns whether {@link #read} has already seen the current version of a key. */
-    public boolean isSettled(ConfigView view, String key) {
-
-        try {
-            return view.entry(key).map(ConfigEntry::value).equals(Optional.ofNullable(published.get(key)))
-                    && !binary.contains(key);
-        } catch (ConfigFormatException e) {
-            return false;
-        }
-    }
-
     /** Returns whether the application started with gray changes. Thread-safe. */
     public boolean startedGray() {
         return startedGray;
@@ -206,39 +219,32 @@ public final class ImportedNamespace {
 
     /** Returns the keys that {@link #read} saw last. Thread-safe. */
     public Set<String> publishedKeys() {
-        return Set.copyOf(published.keySet());
+        return Set.copyOf(published);
     }
 
     /** Returns whether no key is published. */
     boolean isEmpty() {
-        return published.isEmpty() && binary.isEmpty();
+        return published.isEmpty();
     }
 
     public List<PendingChange> pending() {
         return List.copyOf(pending.values());
     }
 
-    /** Records that the application uses these changes. Changes of other namespaces are ignored. */
+    /** Records that the application uses these changes, which it has staged. Those of other namespaces are ignored. */
     public void accept(Collection<PendingChange> changes) {
-        apply(changes, accepted);
-        pending.values().removeAll(changes);
+        accepted = staged;
+        changes.forEach(change -> pending.remove(change.key().name(), change));
     }
 
-    private void apply(Collection<PendingChange> changes, Map<String, KeyContent> contents) {
+    private NamespaceContent contentWith(Collection<PendingChange> changes) {
+        Map<String, @Nullable KeyContent> own = new HashMap<>();
         for (PendingChange change : changes) {
             if (change.key().namespace().equals(this)) {
-                contents.compute(change.key().name(), (key, old) -> change.content());
+                own.put(change.key().name(), change.content());
             }
         }
-    }
-
-    /** Returns the accepted keys that are not files, with the property that each defines. */
-    public Map<String, String> plainKeys() {
-        Map<String, String> properties = new HashMap<>();
-        accepted.keySet().stream()
-                .filter(key -> !key.isEmpty() && !reader.isFile(key))
-                .forEach(key -> properties.put(key, NamespaceReader.propertyOf(key)));
-        return properties;
+        return accepted.with(own);
     }
 
     public Collection<NamespaceSource> sources() {
@@ -269,10 +275,9 @@ public final class ImportedNamespace {
 
     /** Shows the accepted content with these changes to the calling thread, until the next {@link #commit}. */
     public void stage(ConfigurableEnvironment environment, Collection<PendingChange> changes) {
-        Map<String, KeyContent> contents = new TreeMap<>(accepted);
-        apply(changes, contents);
+        staged = contentWith(changes);
         List<String> profiles = List.of(environment.getActiveProfiles());
-        List<PropertyDocument> active = reader.documents(contents).stream()
+        List<PropertyDocument> active = staged.documents().stream()
                 .filter(document -> document.activation().matches(environment))
                 .sorted(Comparator.comparingInt(document -> precedence(document, profiles)))
                 .toList()
@@ -306,7 +311,7 @@ public final class ImportedNamespace {
     }
 
     private boolean isAbandoned(NamespaceSource other) {
-        return !other.namespace.equals(this) && !other.namespace.reads.hasContext();
+        return !other.namespace.equals(this) && !((ImportedNamespace) other.namespace).reads.hasContext();
     }
 
     /** Shows the staged content to all threads. */

@@ -17,7 +17,6 @@ import org.springframework.core.io.ResourceLoader;
 
 /** Resolves {@code spring.config.import=latchkey:NAMESPACE}. Not thread-safe. */
 final class LatchkeyLocationResolver implements ConfigDataLocationResolver<ConfigDataResource> {
-    static final String PREFIX = "latchkey:";
 
     /** The imports that were seen before the application's files were read. */
     private final Set<ConfigDataLocation> waiting = new HashSet<>();
@@ -31,15 +30,15 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Confi
 
     @Override
     public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-        return location.hasPrefix(PREFIX);
+        return location.hasPrefix(LatchkeyResource.PREFIX);
     }
 
     @Override
     public List<ConfigDataResource> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-        String prefix = location.getNonPrefixedValue(PREFIX);
+        String prefix = location.getNonPrefixedValue(LatchkeyResource.PREFIX);
         if (prefix.isBlank()) {
-            throw new IllegalArgumentException(
-                    "spring.config.import=" + location + " must specify a namespace, for example " + PREFIX + "orders");
+            throw new IllegalArgumentException("spring.config.import=" + location
+                    + " must specify a namespace, for example " + LatchkeyResource.PREFIX + "orders");
         }
         if (isTooEarly(context) && waiting.add(location)) {
             return List.of(); // Spring Boot resolves the location again after reading all files.

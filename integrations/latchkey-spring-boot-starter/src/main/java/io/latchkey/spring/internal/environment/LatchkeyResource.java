@@ -16,6 +16,8 @@ import org.springframework.boot.context.config.ConfigDataResource;
 
 /** A namespace, or part of one, on the servers configured in the application's properties. */
 public final class LatchkeyResource extends ConfigDataResource {
+    static final String PREFIX = "latchkey:";
+
     private static final Duration NO_WAIT = Duration.ofMillis(1);
 
     /** For example {@code orders} or {@code orders/db}. */
@@ -54,6 +56,11 @@ public final class LatchkeyResource extends ConfigDataResource {
         this.embedded = embedded;
         this.late = late;
         this.configNames = configNames;
+    }
+
+    /** Returns the name of the namespace on the servers, which several imports can share. */
+    public String serverName() {
+        return prefix.split("/", 2)[0];
     }
 
     /** Returns the cipher for values, including those in files. */
@@ -95,7 +102,7 @@ public final class LatchkeyResource extends ConfigDataResource {
 
     @Override
     public String toString() {
-        return LatchkeyLocationResolver.PREFIX + prefix;
+        return PREFIX + prefix;
     }
 
     /**

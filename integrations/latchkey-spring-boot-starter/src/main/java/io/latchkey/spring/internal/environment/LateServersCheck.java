@@ -18,7 +18,7 @@ public final class LateServersCheck implements ApplicationListener<ApplicationEn
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         ConfigurableEnvironment environment = event.getEnvironment();
         for (NamespaceSource imported : NamespaceSource.in(environment)) {
-            LatchkeyResource resource = imported.namespace.resource;
+            LatchkeyResource resource = imported.namespace.resource();
             String source = environment.getPropertySources().stream()
                     .filter(each -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each)
                             && each.containsProperty(SERVERS))

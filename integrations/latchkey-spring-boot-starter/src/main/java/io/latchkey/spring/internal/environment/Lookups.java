@@ -60,7 +60,7 @@ public final class Lookups {
      */
     public synchronized boolean containsCanonical(ConfigurationPropertyName property) {
         parse();
-        ConfigurationPropertyName list = PropertySnapshot.listOf(property);
+        ConfigurationPropertyName list = PropertyNames.listOf(property);
         return canonical.containsKey(property)
                 || (!list.equals(property) && canonical.containsKey(list) && canonical.containsKey(list.append("[0]")));
     }

@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.environment;
 
 import io.latchkey.spring.internal.document.PropertyDocument;
 import java.util.AbstractMap;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -24,15 +25,15 @@ public final class NamespaceSource extends MapPropertySource implements OriginLo
     /** Not a valid property name. Looking it up returns this source through any wrapper. */
     static final String SELF = "latchkey: the source";
 
-    public final ImportedNamespace namespace;
+    public final Namespace namespace;
     private final Properties properties;
 
     /** @param document the initial content, or null for none */
-    NamespaceSource(ImportedNamespace namespace, String name, @Nullable PropertyDocument document) {
+    NamespaceSource(Namespace namespace, String name, @Nullable PropertyDocument document) {
         this(namespace, name, new Properties(document));
     }
 
-    private NamespaceSource(ImportedNamespace namespace, String name, Properties properties) {
+    private NamespaceSource(Namespace namespace, String name, Properties properties) {
         super(name, properties);
         this.namespace = namespace;
         this.properties = properties;
@@ -40,7 +41,7 @@ public final class NamespaceSource extends MapPropertySource implements OriginLo
     }
 
     /** Unwraps a source; returns null if it is not backed by a namespace. */
-    static @Nullable NamespaceSource behind(PropertySource<?> source) {
+    public static @Nullable NamespaceSource behind(PropertySource<?> source) {
         return source.getProperty(SELF) instanceof NamespaceSource ours ? ours : null;
     }
 
@@ -66,7 +67,7 @@ public final class NamespaceSource extends MapPropertySource implements OriginLo
 
     /** Shows a document, or nothing if it is null, to the calling thread only. */
     void stage(@Nullable PropertyDocument document) {
-        properties.staged = new Staged(Thread.currentThread(), new Content(document));
+        properties.staged = new Staged(Thread.currentThread(), properties.committed.replacedBy(document));
     }
 
     /** Shows the staged document to all threads. */
@@ -103,12 +104,15 @@ public final class NamespaceSource extends MapPropertySource implements OriginLo
     }
 
     private record Content(@Nullable PropertyDocument document, Map<String, Object> values, String[] names) {
-        Content(@Nullable PropertyDocument document) {
-            this(document, document == null ? Map.of() : document.properties());
-        }
+        static final Content NONE = new Content(null, Map.of(), new String[0]);
 
-        private Content(@Nullable PropertyDocument document, Map<String, Object> values) {
-            this(document, values, values.keySet().toArray(String[]::new));
+        @SuppressWarnings("ReferenceEquality") // A file that has not changed is the same object.
+        Content replacedBy(@Nullable PropertyDocument next) {
+            if (next == null || next == document) {
+                return next == null ? NONE : this;
+            }
+            String[] nextNames = next.names();
+            return new Content(next, next.properties(), Arrays.equals(names, nextNames) ? names : nextNames);
         }
     }
 
@@ -121,7 +125,7 @@ public final class NamespaceSource extends MapPropertySource implements OriginLo
         private @Nullable NamespaceSource source;
 
         Properties(@Nullable PropertyDocument document) {
-            committed = new Content(document);
+            committed = Content.NONE.replacedBy(document);
         }
 
         Content visible() {

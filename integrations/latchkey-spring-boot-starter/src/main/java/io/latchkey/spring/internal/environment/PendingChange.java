@@ -11,6 +11,6 @@ import org.jspecify.annotations.Nullable;
 public record PendingChange(ImportedKey key, @Nullable KeyContent content) {
     /** Returns the namespace on the servers, whose changes are accepted together or not at all. */
     public String namespace() {
-        return key.namespace().serverName();
+        return key.namespace().resource().serverName();
     }
 }

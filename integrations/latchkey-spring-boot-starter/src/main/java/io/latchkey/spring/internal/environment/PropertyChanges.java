@@ -34,14 +34,14 @@ public final class PropertyChanges {
         if (from.equals(to)) {
             return;
         }
-        for (ConfigurationPropertyName property : union(from.byProperty(), to.byProperty())) {
+        for (ConfigurationPropertyName property : from.byProperty().differences(to.byProperty())) {
             List<Definition> before = from.byProperty().getOrDefault(property, List.of());
             List<Definition> after = to.byProperty().getOrDefault(property, List.of());
             if (differ(before, after, sources, source -> relaxedValue(source, property))) {
                 properties.add(property);
             }
         }
-        for (String spelling : union(from.bySpelling(), to.bySpelling())) {
+        for (String spelling : from.bySpelling().differences(to.bySpelling())) {
             List<Definition> before = listOf(from.bySpelling().get(spelling));
             List<Definition> after = listOf(to.bySpelling().get(spelling));
             if (differ(before, after, sources, source -> exactValue(source, spelling))) {
@@ -60,10 +60,8 @@ public final class PropertyChanges {
     /** Returns a copy in which an imported property also counts as changed if its placeholders refer to a changed one. */
     public PropertyChanges withReferrers(Function<String, Lookups> references) {
         PropertyChanges extended = new PropertyChanges(this);
-        for (Definition each :
-                isEmpty() ? List.<Definition>of() : to.bySpelling().values()) {
-            if (each.value().contains("${")
-                    && !affecting(references.apply(each.spelling())).isEmpty()) {
+        for (Definition each : isEmpty() ? List.<Definition>of() : to.referrers()) {
+            if (!affecting(references.apply(each.spelling())).isEmpty()) {
                 extended.properties.add(each.property());
                 extended.spellings.put(each.spelling(), each.property());
             }
@@ -86,8 +84,7 @@ public final class PropertyChanges {
             List<Definition> after,
             List<ConfigurationPropertySource> sources,
             Function<ConfigurationPropertySource, @Nullable Object> lookup) {
-        return !before.equals(after)
-                && !Objects.equals(effective(before, sources, lookup), effective(after, sources, lookup));
+        return !Objects.equals(effective(before, sources, lookup), effective(after, sources, lookup));
     }
 
     /** Returns a value that is equal for two lists of definitions only if readers cannot distinguish them. */
@@ -110,7 +107,7 @@ public final class PropertyChanges {
         if (first == null) {
             return null;
         }
-        if (ours.size() == 1 && PropertySnapshot.listOf(first.property()).equals(first.property())) {
+        if (ours.size() == 1 && PropertyNames.listOf(first.property()).equals(first.property())) {
             return first.value();
         }
         // A list is taken from one source as a whole, so for an element it also matters where it is defined.
@@ -151,8 +148,12 @@ public final class PropertyChanges {
     /** Returns the changed properties at or under a name. A new spelling is a change, because map keys keep it. */
     public Set<ConfigurationPropertyName> under(ConfigurationPropertyName root) {
         Set<ConfigurationPropertyName> found = new HashSet<>();
-        properties.stream().filter(each -> isAtOrUnder(root, each)).forEach(found::add);
-        spellings.values().stream().filter(each -> isAtOrUnder(root, each)).forEach(found::add);
+        properties.stream()
+                .filter(each -> PropertyNames.isAtOrUnder(root, each))
+                .forEach(found::add);
+        spellings.values().stream()
+                .filter(each -> PropertyNames.isAtOrUnder(root, each))
+                .forEach(found::add);
         return found;
     }
 
@@ -177,7 +178,7 @@ public final class PropertyChanges {
     /** Returns the keys that define one of these properties differently in the two snapshots. */
     public Set<ImportedKey> keysChanging(Set<ConfigurationPropertyName> changed) {
         Set<ImportedKey> keys = new HashSet<>();
-        for (ImportedKey key : union(from.byKey(), to.byKey())) {
+        for (ImportedKey key : from.byKey().differences(to.byKey())) {
             Map<String, Definition> before = from.byKey().getOrDefault(key, Map.of());
             Map<String, Definition> after = to.byKey().getOrDefault(key, Map.of());
             for (String spelling : union(before, after)) {
@@ -192,9 +193,5 @@ public final class PropertyChanges {
             }
         }
         return keys;
-    }
-
-    public static boolean isAtOrUnder(ConfigurationPropertyName root, ConfigurationPropertyName property) {
-        return property.equals(root) || root.isAncestorOf(property);
     }
 }

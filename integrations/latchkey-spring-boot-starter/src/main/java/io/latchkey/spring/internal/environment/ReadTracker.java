@@ -6,8 +6,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +49,10 @@ public final class ReadTracker {
     /** Names read after startup and outside bean creation; such a reader sees the current value each time. */
     public final Lookups readLive = new Lookups();
 
-    public final TypedReads typed = new TypedReads();
+    public final TypedReads typed = new TypedReads(this::muted, this::notifyNewReader);
     public final LoggerDefaults loggerDefaults = new LoggerDefaults();
 
+    private final Queue<String> firstReads = new ConcurrentLinkedQueue<>();
     private final Set<String> readLiveFastPath = ConcurrentHashMap.newKeySet();
     private final Lookups beforeContext = new Lookups();
     private final Map<String, StartupRead> oldestUnreachable = new ConcurrentHashMap<>();
@@ -132,6 +136,13 @@ public final class ReadTracker {
 
     public void notifyNewReader() {
         onNewReader.run();
+    }
+
+    /** Passes on the names that were added to {@link #everRead} since the last call. */
+    public void takeFirstReads(Consumer<String> consumer) {
+        for (String name = firstReads.poll(); name != null; name = firstReads.poll()) {
+            consumer.accept(name);
+        }
     }
 
     public Map<StartupRead, Lookups> startupReads() {
@@ -254,7 +265,7 @@ public final class ReadTracker {
     }
 
     private boolean markRead(String name) {
-        return everRead.size() < NAMES_MAX && everRead.add(name);
+        return everRead.size() < NAMES_MAX && everRead.add(name) && firstReads.add(name);
     }
 
     private void onBeanLookup(BeanReader bean, String name) {

@@ -35,10 +35,7 @@ public final class StartupFailureReporter implements ApplicationListener<SpringA
         if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
             environment = prepared.getEnvironment();
         } else if (event instanceof ApplicationFailedEvent failed && environment != null) {
-            NamespaceSource.in(environment).stream()
-                    .map(source -> source.namespace)
-                    .distinct()
-                    .forEach(namespace -> report(namespace, failed.getException()));
+            ImportedNamespace.in(environment).forEach(namespace -> report(namespace, failed.getException()));
         }
     }
 

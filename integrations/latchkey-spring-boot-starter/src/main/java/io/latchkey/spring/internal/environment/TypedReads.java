@@ -3,6 +3,7 @@ package io.latchkey.spring.internal.environment;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.convert.TypeDescriptor;
@@ -43,9 +44,21 @@ public final class TypedReads {
     /** The properties for which the application tries another type if one fails. */
     private final Set<String> probed = ConcurrentHashMap.newKeySet();
 
+    private final Consumer<Runnable> muted;
+    private final Runnable onProbed;
+
+    /**
+     * @param muted runs a task whose lookups are not recorded
+     * @param onProbed called when a read no longer counts
+     */
+    TypedReads(Consumer<Runnable> muted, Runnable onProbed) {
+        this.muted = muted;
+        this.onProbed = onProbed;
+    }
+
     /** Starts observing an environment. */
-    public void install(ConfigurableEnvironment environment, ReadTracker tracker) {
-        environment.setConversionService(new Observer(environment, tracker));
+    public void install(ConfigurableEnvironment environment) {
+        environment.setConversionService(new Observer(environment));
     }
 
     /** Returns the reads that a new instance would fail on if their values did not convert. */
@@ -61,12 +74,12 @@ public final class TypedReads {
     /** Delegates to the original service. It extends the same class, to which applications may cast it. */
     private final class Observer extends FormattingConversionService {
         private final Environment environment;
-        private final ReadTracker tracker;
+
         private final ConfigurableConversionService original;
 
-        Observer(ConfigurableEnvironment environment, ReadTracker tracker) {
+        Observer(ConfigurableEnvironment environment) {
             this.environment = environment;
-            this.tracker = tracker;
+
             this.original = environment.getConversionService();
         }
 
@@ -83,7 +96,7 @@ public final class TypedReads {
             T converted = original.convert(source, type);
             lastFailure.set(null);
             if (retry && probed.size() < READS_MAX && probed.add(name)) {
-                tracker.notifyNewReader();
+                onProbed.run();
             } else if (converted != null && type != String.class && type != Object.class) {
                 add(new Read(name, type), source);
             }
@@ -98,7 +111,7 @@ public final class TypedReads {
         /** The last lookup may have been for a placeholder that is only a part of the value. */
         private void add(Read read, Object source) {
             if (reads.size() < READS_MAX && !reads.contains(read)) {
-                tracker.muted(() -> {
+                muted.accept(() -> {
                     if (read.converts(environment)
                             && source.equals(environment.getProperty(read.name(), Object.class))) {
                         reads.add(read);

@@ -9,6 +9,8 @@ final class HealthBaseline {
     /** The worst status that is acceptable without a baseline. Some indicators always have it. */
     private static final String UNKNOWN = "UNKNOWN";
 
+    static final String UNRESPONSIVE = "unresponsive";
+
     private static final int CUSTOM = 2;
 
     private final Map<String, String> best = new HashMap<>();
@@ -60,7 +62,7 @@ final class HealthBaseline {
             case UNKNOWN -> 1;
             case "OUT_OF_SERVICE" -> CUSTOM + 1;
             case "DOWN" -> CUSTOM + 2;
-            case HealthProbe.UNRESPONSIVE -> CUSTOM + 3;
+            case UNRESPONSIVE -> CUSTOM + 3;
             default -> CUSTOM;
         };
     }

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class HealthProbe {
     static final long TIMEOUT_MS = 5_000;
-    static final String UNRESPONSIVE = "unresponsive";
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthProbe.class);
 
@@ -52,11 +51,13 @@ final class HealthProbe {
             CompletableFuture<String> earlier = calls.get(beanName);
             if (earlier != null && !earlier.isDone()) {
                 started.put(beanName, earlier);
-                results.put(beanName, CompletableFuture.completedFuture(UNRESPONSIVE));
+                results.put(beanName, CompletableFuture.completedFuture(HealthBaseline.UNRESPONSIVE));
             } else {
                 CompletableFuture<String> call = evaluate(name, indicator);
                 started.put(beanName, call);
-                results.put(beanName, call.copy().completeOnTimeout(UNRESPONSIVE, TIMEOUT_MS, TimeUnit.MILLISECONDS));
+                results.put(
+                        beanName,
+                        call.copy().completeOnTimeout(HealthBaseline.UNRESPONSIVE, TIMEOUT_MS, TimeUnit.MILLISECONDS));
             }
         }));
         calls = started;

@@ -25,9 +25,6 @@ import org.springframework.beans.factory.DisposableBean;
 
 /** Calls a {@link Locked} method under its lock. Reactive methods are delegated to {@link ReactiveLocking}. */
 public final class LockedInterceptor implements MethodInterceptor, DisposableBean {
-    static final boolean TRANSACTIONS_PRESENT =
-            ResultKind.isPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
-
     private static final Logger LOG = LoggerFactory.getLogger(LockedInterceptor.class);
     private static final String HELD_ATTRIBUTE = HeldLock.class.getName();
 
@@ -57,7 +54,7 @@ public final class LockedInterceptor implements MethodInterceptor, DisposableBea
         this.methods = methods;
         this.validator = validator;
         this.releaseTimeout = releaseTimeout;
-        this.transactions = TRANSACTIONS_PRESENT ? new TransactionLocks(current, running) : null;
+        this.transactions = ResultKind.TRANSACTIONS_PRESENT ? new TransactionLocks(current, running) : null;
         this.reactive = ResultKind.REACTOR_PRESENT
                 ? new ReactiveLocking(clients, waits, turns, current, running, releaseTimeout)
                 : null;
@@ -125,7 +122,7 @@ public final class LockedInterceptor implements MethodInterceptor, DisposableBea
         Optional<HeldLock> held;
         try {
             if (turns.isOtherInstancesTurn(method, call)) {
-                return SkipResults.ofScheduledRun(method);
+                return SkipResults.ofScheduledRun(method.returnType());
             }
             held = acquirer.acquire(method, method.evaluate(call));
         } catch (InterruptedException e) {

@@ -372,6 +372,11 @@ final class LockedMethod {
         return locked.ifLost() == Locked.IfLost.INTERRUPT;
     }
 
+    /** Returns the message for a way in which the method would run without its lock. */
+    String unprotected(String reason) {
+        return "@Locked cannot protect " + this + ": " + reason;
+    }
+
     @Override
     public String toString() {
         return method.getDeclaringClass().getSimpleName() + "." + method.getName();

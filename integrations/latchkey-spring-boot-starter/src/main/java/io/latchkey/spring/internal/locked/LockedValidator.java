@@ -74,7 +74,7 @@ public final class LockedValidator {
                 reason = locked.unsupportedResult();
             }
             if (reason != null) {
-                unprotected.add(message(locked, reason));
+                unprotected.add(locked.unprotected(reason));
             }
         }
         if (!unprotected.isEmpty()) {
@@ -101,11 +101,8 @@ public final class LockedValidator {
 
     /** Rejects a deferred result that the declared return type did not reveal. */
     void rejectResult(LockedMethod method, Object result) {
-        reject(message(method, LockedMethod.unsupportedResult(result.getClass().getName())));
-    }
-
-    static String message(LockedMethod method, String reason) {
-        return "@Locked cannot protect " + method + ": " + reason;
+        reject(method.unprotected(
+                LockedMethod.unsupportedResult(result.getClass().getName())));
     }
 
     private void reject(String message) {

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,7 +97,7 @@ final class ReactiveLocking {
             CompletableFuture<LockClient> connected =
                     clients.client(request.options().waitAtMost(), method.skips());
             endOnShutdown(connected, method::stoppingException);
-            return observe(connected)
+            return Monos.observe(connected)
                     .onErrorMap(LatchkeyException.class, LockClientSource::unavailable)
                     .flatMapMany(client -> underLock(method, request, startNanos, client, context, call));
         }));
@@ -124,7 +123,7 @@ final class ReactiveLocking {
                     subscribeToBody(held, context, call, immediate, Operators.toCoreSubscriber(subscriber)));
             // Cancelling also rolls back the transactions that start inside the method, and ends an endless stream.
             return method.failsIfLost()
-                    ? body.takeUntilOther(observe(held.lease().lost().toCompletableFuture()))
+                    ? body.takeUntilOther(Monos.observe(held.lease().lost().toCompletableFuture()))
                             .concatWith(Mono.fromRunnable(held::checkNotLost))
                     : body;
         }));
@@ -143,7 +142,7 @@ final class ReactiveLocking {
         boolean deferCancellation = false;
         try {
             if (subscription == null
-                    || (LockedInterceptor.TRANSACTIONS_PRESENT
+                    || (ResultKind.TRANSACTIONS_PRESENT
                             && !ReactiveTransactionLocks.holdUntilCompletion(
                                     context, held, work, stopped, releaseTimeout))) {
                 body = work.isCancelled() ? Flux.never() : Flux.error(held.lossException());
@@ -196,7 +195,7 @@ final class ReactiveLocking {
         String name = request.name();
         DLock lock = client.lock(name);
         Optional<HeldLock> outer = context.<HeldLock>getOrEmpty(new Key(name))
-                .or(() -> LockedInterceptor.TRANSACTIONS_PRESENT
+                .or(() -> ResultKind.TRANSACTIONS_PRESENT
                         ? ReactiveTransactionLocks.find(context, name)
                         : Optional.empty());
         ReactiveWork work = new ReactiveWork(context);
@@ -216,12 +215,12 @@ final class ReactiveLocking {
                                 .map(CompletableFuture::completedFuture)
                                 .orElseGet(() ->
                                         acquire(method, client, lock, request.remainingSince(startNanos), context))),
-                        lease -> observe(lease)
+                        lease -> Monos.observe(lease)
                                 .onErrorResume(
                                         TimeoutException.class,
                                         e -> method.skips()
                                                 ? Mono.empty()
-                                                : observe(HolderLookup.describe(lock))
+                                                : Monos.observe(HolderLookup.describe(lock))
                                                         .flatMap(holder -> Mono.error(method.heldException(
                                                                 name,
                                                                 request.options()
@@ -246,7 +245,7 @@ final class ReactiveLocking {
         if (!ended.isDone()) {
             held.warnUnlessEndsSoon(ended);
         }
-        return observe(ended.copy()
+        return Monos.observe(ended.copy()
                 .completeOnTimeout(false, ERROR_DELAY_MILLIS, TimeUnit.MILLISECONDS)
                 // The application's callbacks must not run on the JVM's shared timer thread.
                 .thenComposeAsync(
@@ -353,27 +352,6 @@ final class ReactiveLocking {
         return work.contextWrite(context -> context.put(new Key(held.name()), held)
                 .put(HeldLock.class, held)
                 .put(LockLease.class, held.lease()));
-    }
-
-    /**
-     * Adapts a future without ever cancelling it. {@code Mono.fromFuture(future, true)} is missing from the old Reactor
-     * version that kotlinx-coroutines-reactor brings to builds without Spring Boot's dependency management.
-     */
-    static <T> Mono<T> observe(CompletableFuture<T> future) {
-        return Mono.create(sink -> {
-            AtomicBoolean cancelled = new AtomicBoolean();
-            sink.onCancel(() -> cancelled.set(true));
-            var unused = future.whenComplete((value, failure) -> {
-                if (failure == null) {
-                    sink.success(value);
-                } else if (!cancelled.get() && !future.isCancelled()) {
-                    sink.error(
-                            failure instanceof CompletionException && failure.getCause() != null
-                                    ? failure.getCause()
-                                    : failure);
-                }
-            });
-        });
     }
 
     private static Flux<Object> toFlux(@Nullable Object result) {

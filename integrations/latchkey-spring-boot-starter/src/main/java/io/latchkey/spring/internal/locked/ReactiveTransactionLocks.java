@@ -88,7 +88,7 @@ final class ReactiveTransactionLocks {
         }
 
         private Mono<HeldLock> afterWork() {
-            return held().delayUntil(_ -> ReactiveLocking.observe(stopped));
+            return held().delayUntil(_ -> Monos.observe(stopped));
         }
 
         @Override
@@ -97,12 +97,12 @@ final class ReactiveTransactionLocks {
         }
 
         private Mono<HeldLock> held() {
-            return ReactiveLocking.observe(share).flatMap(Mono::justOrEmpty);
+            return Monos.observe(share).flatMap(Mono::justOrEmpty);
         }
 
         private Mono<Boolean> release(HeldLock held) {
             transaction.getResources().remove(new Key(held.name()), held);
-            return ReactiveLocking.observe(held.releaseAsync(timeout));
+            return Monos.observe(held.releaseAsync(timeout));
         }
     }
 }

@@ -25,6 +25,8 @@ enum ResultKind {
     UNSUPPORTED;
 
     static final boolean REACTOR_PRESENT = isPresent("reactor.core.publisher.Flux");
+    static final boolean TRANSACTIONS_PRESENT =
+            isPresent("org.springframework.transaction.support.TransactionSynchronizationManager");
 
     private static final boolean COROUTINE_BRIDGE_PRESENT =
             isPresent("kotlinx.coroutines.reactor.MonoKt") && isPresent("kotlin.reflect.full.KClasses");

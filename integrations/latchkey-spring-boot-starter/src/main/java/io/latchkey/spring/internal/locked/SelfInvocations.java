@@ -335,10 +335,8 @@ final class SelfInvocations {
         private void report(LockedMethod target, String action) {
             MethodModel method = visit.method();
             String place = shortName(method.parent().orElseThrow().thisClass().asInternalName()) + "." + nameOf(method);
-            problems.add(LockedValidator.message(
-                    target,
-                    place + " " + action + "; inject " + type.getSimpleName()
-                            + " into itself with @Lazy and use that reference, or move the method to another bean"));
+            problems.add(target.unprotected(place + " " + action + "; inject " + type.getSimpleName()
+                    + " into itself with @Lazy and use that reference, or move the method to another bean"));
         }
 
         private static String shortName(String internalName) {

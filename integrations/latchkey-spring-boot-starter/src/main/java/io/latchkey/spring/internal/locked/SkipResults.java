@@ -42,8 +42,7 @@ final class SkipResults {
     }
 
     /** Returns the result of a scheduled run that is skipped. The scheduler ignores it, but a proxy requires one. */
-    static @Nullable Object ofScheduledRun(LockedMethod method) {
-        Class<?> type = method.returnType();
+    static @Nullable Object ofScheduledRun(Class<?> type) {
         return type.isPrimitive() && type != void.class ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 

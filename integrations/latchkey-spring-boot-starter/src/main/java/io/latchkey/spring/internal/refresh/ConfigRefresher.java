@@ -5,6 +5,7 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.StaleCause;
+import io.latchkey.client.internal.config.ChangeFeed;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.environment.ImportPrecedence;
@@ -13,6 +14,7 @@ import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.LatchkeyResource;
 import io.latchkey.spring.internal.health.CanaryHealthMonitor;
 import io.latchkey.spring.internal.status.KeyStatus;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -54,8 +56,16 @@ public final class ConfigRefresher implements AutoCloseable {
     private volatile boolean closed;
 
     // Confined to the thread.
-    private Map<ImportedKey, KeyStatus> reported = Map.of();
-    private final Set<Map.Entry<ImportedKey, KeyStatus>> logged = new HashSet<>();
+    private final Map<ImportedNamespace, ChangeFeed> feeds = new HashMap<>();
+
+    /** The keys to report next. A report applies to one value, so they include every key that has changed. */
+    private Set<ImportedKey> affected = new HashSet<>();
+
+    private final Map<ImportedKey, KeyStatus> logged = new HashMap<>();
+
+    /** The unread keys that have not been logged, with the reasons. */
+    private final Map<String, String> unread = new TreeMap<>();
+
     private boolean failed;
     private final Set<ImportedNamespace> monitored = new HashSet<>();
 
@@ -98,6 +108,7 @@ public final class ConfigRefresher implements AutoCloseable {
         for (ImportedNamespace namespace : reconciler.namespaces) {
             LatchkeyResource resource = namespace.resource;
             ConfigView view = client.view(resource.prefix, resource.view(), new Watcher(namespace), thread);
+            feeds.put(namespace, ChangeFeed.of(view, namespace.publishedKeys()));
             views.put(namespace, view);
             onOpened.accept(view);
         }
@@ -131,16 +142,9 @@ public final class ConfigRefresher implements AutoCloseable {
 
         @Override
         public void onChange(ConfigChange change) {
-            ConfigView view = views.get(namespace);
-
-            if (failed || view == null || !namespace.isSettled(view, change.key())) {
+            ChangeFeed feed = feeds.get(namespace);
+            if (failed || feed == null || feed.hasChanged()) {
                 refresh();
-            } else {
-                // A report applies to one value, and another value may have come and gone.
-                KeyStatus status = reported.get(new ImportedKey(namespace, change.key()));
-                if (status != null) {
-                    status.reportTo(view, change.key());
-                }
             }
         }
 
@@ -182,14 +186,17 @@ public final class ConfigRefresher implements AutoCloseable {
         failed = true;
         views.forEach((namespace, view) -> {
             if (view.state() != ConfigView.State.LOADING) {
-                namespace.read(view);
+                Map<String, ChangeFeed.Change> changes =
+                        Objects.requireNonNull(feeds.get(namespace)).take();
+                changes.keySet().forEach(key -> affected.add(new ImportedKey(namespace, key)));
+                namespace.read(changes);
                 monitor(namespace, view);
             }
         });
-        Map<ImportedKey, KeyStatus> statuses = reconciler.reconcile();
-        views.forEach((namespace, view) -> report(namespace, view, statuses));
-        reported = statuses;
-        log(statuses);
+        reconciler.reconcile(affected);
+        affected.forEach(this::report);
+        log(affected);
+        affected = new HashSet<>();
         failed = false;
     }
 
@@ -208,43 +215,44 @@ public final class ConfigRefresher implements AutoCloseable {
         health.close();
     }
 
-    private void report(ImportedNamespace namespace, ConfigView view, Map<ImportedKey, KeyStatus> statuses) {
-        statuses.forEach((key, status) -> {
-            if (key.namespace().equals(namespace)) {
-                status.reportTo(view, key.name());
-            }
-        });
-        reported.keySet().stream()
-                .filter(key -> key.namespace().equals(namespace) && !statuses.containsKey(key))
-                .forEach(key -> view.accept(key.name()));
+    private void report(ImportedKey key) {
+        ConfigView view = views.get((ImportedNamespace) key.namespace());
+        KeyStatus status = reconciler.status(key);
+        if (view != null && status != null) {
+            status.reportTo(view, key.name());
+        } else if (view != null) {
+            view.accept(key.name());
+        }
     }
 
     /** Logs each status once. Unread keys wait until startup is complete, and several are logged on one line. */
-    private void log(Map<ImportedKey, KeyStatus> statuses) {
-        logged.retainAll(statuses.entrySet());
-        Map<String, String> unread = new TreeMap<>();
+    private void log(Set<ImportedKey> keys) {
         Map<String, Set<String>> shadowed = new TreeMap<>();
-        statuses.forEach((key, status) -> {
-            boolean isUnread = status.kind() == KeyStatus.Kind.UNREAD;
-            if ((isUnread && !reconciler.reads.isRunning()) || !logged.add(Map.entry(key, status))) {
-                return;
+        for (ImportedKey key : keys) {
+            KeyStatus status = reconciler.status(key);
+            if (Objects.equals(status, logged.get(key))) {
+                continue;
             }
-            if (status.isOverriddenByLocalFile()) {
-                shadowed.computeIfAbsent(status.reason(), same -> new TreeSet<>())
-                        .add(key.toString());
-                return;
+            logged.compute(key, (_, _) -> status);
+            unread.remove(key.toString());
+            if (status == null) {
+                continue;
             }
             switch (status.kind()) {
                 case REFUSED -> LOG.warn("{} was rejected: {}", key, status.reason());
                 case UNCONFIRMED -> LOG.warn("{} is unconfirmed: {}", key, status.reason());
                 case RESTART -> LOG.warn("{} {}", key, status.reason());
                 case OVERRIDDEN -> LOG.info("{} is {}", key, status.reason());
+                case OVERRIDDEN_BY_LOCAL_FILE ->
+                    shadowed.computeIfAbsent(status.reason(), _ -> new TreeSet<>())
+                            .add(key.toString());
                 case UNREAD -> unread.put(key.toString(), status.reason());
             }
-        });
-        shadowed.forEach((reason, keys) -> LOG.warn("{}: {}", String.join(", ", keys), reason));
-        if (!unread.isEmpty()) {
-            LOG.warn("Keys with unread properties: {}", unread);
+        }
+        shadowed.forEach((reason, names) -> LOG.warn("{}: {}", String.join(", ", names), reason));
+        if (!unread.isEmpty() && reconciler.reads.isRunning()) {
+            LOG.warn("Keys with unread properties: {}", unread.toString());
+            unread.clear();
         }
     }
 

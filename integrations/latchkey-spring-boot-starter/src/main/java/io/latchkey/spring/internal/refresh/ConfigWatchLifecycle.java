@@ -50,7 +50,7 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
 
     @Override
     public void start() {
-        Reconciler reconciler = LiveConfigurationInitializer.reconcilerOf(context);
+        Reconciler reconciler = Reconciler.of(context);
         if (reconciler != null) {
             LogRedaction redaction = LogRedaction.of(context);
             ConfigRefresher started = new ConfigRefresher(
@@ -121,7 +121,7 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
 
     /** Returns the properties that await a restart although a later change of their file is applied, with the reasons. */
     public Map<String, String> awaitingRestart() {
-        Reconciler reconciler = LiveConfigurationInitializer.reconcilerOf(context);
+        Reconciler reconciler = Reconciler.of(context);
         return reconciler == null ? Map.of() : reconciler.awaitingRestart();
     }
 

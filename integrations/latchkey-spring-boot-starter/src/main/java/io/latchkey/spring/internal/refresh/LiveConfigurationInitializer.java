@@ -10,10 +10,9 @@ import io.latchkey.spring.internal.environment.NamespaceSource;
 import io.latchkey.spring.internal.environment.PropertySnapshot;
 import io.latchkey.spring.internal.environment.ReadTracker;
 import io.latchkey.spring.internal.environment.ReadTracker.Phase;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -39,7 +38,7 @@ import org.springframework.core.env.PropertySource;
  */
 public final class LiveConfigurationInitializer
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-    private static final String BEAN = "latchkeyReconciler";
+
     private static final String PROBE = "latchkey-reads";
     private static final String INITIALIZED = "latchkeyInitializer";
 
@@ -59,7 +58,7 @@ public final class LiveConfigurationInitializer
         ApplicationContext parent = context.getParent();
         // A child context with its own imports, but without auto-configuration, uses the connection of its parent.
         if (parent != null
-                && reconcilerOf(context) != null
+                && Reconciler.of(context) != null
                 && beans.getBeanNamesForType(ConfigWatchLifecycle.class, true, false).length == 0
                 && !inheritImports(context, parent)) {
             parent.getBeanProvider(ConfigWatchLifecycle.class)
@@ -74,7 +73,7 @@ public final class LiveConfigurationInitializer
      * status. Returns false, and changes nothing, if the child has an import that the parent lacks.
      */
     private static boolean inheritImports(ConfigurableApplicationContext child, ApplicationContext parent) {
-        Reconciler own = Objects.requireNonNull(reconcilerOf(child));
+        Reconciler own = Objects.requireNonNull(Reconciler.of(child));
         if (!(parent.getEnvironment() instanceof ConfigurableEnvironment inherited)
                 || !(child.getBeanFactory() instanceof DefaultListableBeanFactory beans)) {
             return false;
@@ -90,7 +89,7 @@ public final class LiveConfigurationInitializer
         copies.forEach(copy -> sources.replace(copy.getName(), Objects.requireNonNull(originals.get(copy.getName()))));
         originals.stream().filter(each -> each.getName().startsWith(PROBE)).forEach(sources::addFirst);
         ConfigurationPropertySources.attach(child.getEnvironment());
-        beans.destroySingleton(BEAN);
+        beans.destroySingleton(Reconciler.BEAN);
         beans.destroySingleton(LiveRecordRegistrar.TRACKER);
         return true;
     }
@@ -98,8 +97,7 @@ public final class LiveConfigurationInitializer
     private static void follow(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         EnabledProperty.checkConsistent(environment);
-        Set<ImportedNamespace> found = new LinkedHashSet<>();
-        NamespaceSource.in(environment).forEach(source -> found.add(source.namespace));
+        List<ImportedNamespace> found = new ArrayList<>(ImportedNamespace.in(environment));
         // A child context inherits the sources of its parent, which follows them.
         found.removeIf(namespace -> namespace.reads.hasContext());
         if (found.isEmpty()) {
@@ -118,19 +116,15 @@ public final class LiveConfigurationInitializer
         moveProbeFirst(environment.getPropertySources(), reads);
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         BeanObserver observer = new BeanObserver(beans, reads);
-        reads.contextCreated(new PropertySnapshot(environment, namespaces), observer::scopedInCreation);
+        reads.contextCreated(
+                ImportedNamespace.capture(environment, namespaces, PropertySnapshot.EMPTY), observer::scopedInCreation);
         observer.install(context);
-        reads.typed.install(environment, reads);
+        reads.typed.install(environment);
         ChildContexts children = new ChildContexts(context, reads);
         context.addApplicationListener(children);
         beans.registerSingleton(LiveRecordRegistrar.TRACKER, reads);
         context.addApplicationListener(new StartupPhases(context, reads));
-        beans.registerSingleton(BEAN, new Reconciler(context, namespaces, reads, observer, children.active));
-    }
-
-    /** Returns null if the application imports no namespace. */
-    static @Nullable Reconciler reconcilerOf(ConfigurableApplicationContext context) {
-        return context.getBeanFactory().getSingleton(BEAN) instanceof Reconciler reconciler ? reconciler : null;
+        beans.registerSingleton(Reconciler.BEAN, new Reconciler(context, namespaces, reads, observer, children.active));
     }
 
     private static void moveProbeFirst(MutablePropertySources sources, ReadTracker reads) {

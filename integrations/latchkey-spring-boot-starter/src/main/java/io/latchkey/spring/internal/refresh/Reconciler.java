@@ -14,12 +14,15 @@ import io.latchkey.spring.internal.beans.WriteFailedException;
 import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.environment.ImportedKey;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
+import io.latchkey.spring.internal.environment.NamespaceSource;
 import io.latchkey.spring.internal.environment.PendingChange;
 import io.latchkey.spring.internal.environment.PropertyChanges;
 import io.latchkey.spring.internal.environment.PropertySnapshot;
 import io.latchkey.spring.internal.environment.ReadTracker;
 import io.latchkey.spring.internal.status.KeyStatus;
 import io.latchkey.spring.internal.status.StatusEvaluator;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,6 +51,8 @@ import org.springframework.core.env.PropertySource;
  * stay pending, so they are applied as soon as another change makes them valid. Confined to the refresher thread.
  */
 final class Reconciler {
+    static final String BEAN = "latchkeyReconciler";
+
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
     final List<ImportedNamespace> namespaces;
@@ -77,13 +82,17 @@ final class Reconciler {
         this.observer = observer;
         this.binders = new TrialBinders(context);
         BeanGraph graph = new BeanGraph(context.getBeanFactory(), children);
-        this.targets = new RefreshTargets(context, graph);
+        this.targets = new RefreshTargets(context, graph, observer);
         this.statuses = new StatusEvaluator(namespaces, graph, reads);
     }
 
-    /** Applies the pending changes that are usable, and returns the status of every key that is not plainly applied. */
-    Map<ImportedKey, KeyStatus> reconcile() {
-        Map<ImportedKey, KeyStatus> result = new HashMap<>();
+    /** Returns null if the application imports no namespace. */
+    static @Nullable Reconciler of(ConfigurableApplicationContext context) {
+        return context.getBeanFactory().getSingleton(BEAN) instanceof Reconciler reconciler ? reconciler : null;
+    }
+
+    /** Applies the pending changes that are usable, and adds the keys whose {@link #status} may have changed. */
+    void reconcile(Set<ImportedKey> affected) {
         reads.muted(() -> {
             cloud = context.getBeanProvider(SpringCloudBridge.class).getIfAvailable();
             targets.update(newRound(), cloud);
@@ -95,12 +104,18 @@ final class Reconciler {
             targets.update(newRound(), cloud);
             writeAll(prepare());
             namespaces.forEach(namespace -> namespace.prune(environment));
-            result.putAll(statuses.evaluate(newRound(), targets.all()));
+            Map<ImportedKey, KeyStatus> refused = new HashMap<>();
             rejected.forEach((change, rejection) ->
-                    result.put(change.key(), KeyStatus.notInUse(WhyUnused.REFUSED.because(rejection.reason()))));
+                    refused.put(change.key(), KeyStatus.notInUse(WhyUnused.REFUSED.because(rejection.reason()))));
+            affected.addAll(statuses.evaluate(newRound(), targets.all(), refused));
             logNewExceptions(earlier);
         });
-        return result;
+    }
+
+    /** Returns null if the key is plainly applied. */
+    @Nullable
+    KeyStatus status(ImportedKey key) {
+        return statuses.status(key);
     }
 
     /** Returns the properties that await a restart although a later change of their file is applied. Thread-safe. */
@@ -136,7 +151,8 @@ final class Reconciler {
             namespace
                     .malformed()
                     .ifPresent(key -> holdBack(
-                            Objects.requireNonNullElse(releases.remove(namespace.serverName()), Set.of()), key));
+                            Objects.requireNonNullElse(releases.remove(namespace.resource.serverName()), Set.of()),
+                            key));
         }
         if (releases.size() > 1
                 && attempt(releases.values().stream().flatMap(Set::stream).collect(Collectors.toSet()))
@@ -174,7 +190,7 @@ final class Reconciler {
     }
 
     private ReconciliationRound newRound() {
-        return new ReconciliationRound(context, reads, observer, binders);
+        return new ReconciliationRound(context, reads, observer.validation, binders);
     }
 
     /** Applies all of these changes or none. Returns the ones to reject, with the reasons. */
@@ -227,7 +243,7 @@ final class Reconciler {
 
     private void stage(Collection<PendingChange> changes) {
         namespaces.forEach(namespace -> namespace.stage(environment, changes));
-        reads.stage(new PropertySnapshot(environment, namespaces));
+        reads.stage(ImportedNamespace.capture(environment, namespaces, reads.snapshot()));
     }
 
     private void commit() {
@@ -288,19 +304,24 @@ final class Reconciler {
     /** Returns the changed names, including properties in any source whose placeholders refer to them. */
     private Set<String> changedNames(ReconciliationRound round, PropertyChanges diff) {
         Set<String> names = diff.names();
-        for (PropertySource<?> source :
-                diff.isEmpty() ? List.<PropertySource<?>>of() : environment.getPropertySources()) {
+        if (diff.isEmpty()) {
+            return names;
+        }
+        List<String> referrers = new ArrayList<>();
+        round.desired.referrers().forEach(each -> referrers.add(each.spelling()));
+        for (PropertySource<?> source : environment.getPropertySources()) {
             // Read from the backing map where there is one, so that wrappers do not decrypt every value.
-            if (source instanceof EnumerablePropertySource<?> listed
+            if (NamespaceSource.behind(source) == null
+                    && source instanceof EnumerablePropertySource<?> listed
                     && source.getSource() instanceof Map<?, ?> values) {
-                for (String name : listed.getPropertyNames()) {
-                    if (String.valueOf(values.get(name)).contains("${")
-                            && !diff.affecting(round.references(name)).isEmpty()) {
-                        names.add(name);
-                    }
-                }
+                Arrays.stream(listed.getPropertyNames())
+                        .filter(name -> String.valueOf(values.get(name)).contains("${"))
+                        .forEach(referrers::add);
             }
         }
+        referrers.stream()
+                .filter(name -> !diff.affecting(round.references(name)).isEmpty())
+                .forEach(names::add);
         return names;
     }
 

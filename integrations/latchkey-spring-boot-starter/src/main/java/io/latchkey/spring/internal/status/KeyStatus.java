@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmed why a property of the key is unconfirmed, even if another has a more severe status, or null
  */
 public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) {
-    static final String LOCAL_FILE_REMEDY = "; remove the property from that file, or delete the file";
-
     KeyStatus(Kind kind, String reason) {
         this(kind, reason, kind == Kind.UNCONFIRMED ? reason : null);
     }
@@ -22,6 +20,8 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
         REFUSED,
         RESTART,
         OVERRIDDEN,
+        /** A file of the application takes precedence, which is usually left over from a migration. */
+        OVERRIDDEN_BY_LOCAL_FILE,
         UNCONFIRMED,
         /** Applied, with a warning. */
         UNREAD
@@ -39,7 +39,9 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
 
     public void reportTo(ConfigView view, String key) {
         // A rollout can accept an override, which therefore must not hide a value that may not be in use.
-        if (kind == Kind.OVERRIDDEN && unconfirmed != null && view.grayKeys().contains(key)) {
+        if ((kind == Kind.OVERRIDDEN || kind == Kind.OVERRIDDEN_BY_LOCAL_FILE)
+                && unconfirmed != null
+                && view.grayKeys().contains(key)) {
             view.markUnconfirmed(key, unconfirmed);
             return;
         }
@@ -48,12 +50,8 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
             case UNREAD -> view.markUnread(key, reason);
             case REFUSED -> view.refuse(key, reason);
             case RESTART -> view.refuse(key, new UnusedReason(WhyUnused.RESTART, reason));
-            case OVERRIDDEN -> view.refuse(key, new UnusedReason(WhyUnused.OVERRIDDEN, reason));
+            case OVERRIDDEN, OVERRIDDEN_BY_LOCAL_FILE ->
+                view.refuse(key, new UnusedReason(WhyUnused.OVERRIDDEN, reason));
         }
-    }
-
-    /** Returns whether a file of the application takes precedence, which is usually left over from a migration. */
-    public boolean isOverriddenByLocalFile() {
-        return kind == Kind.OVERRIDDEN && reason.endsWith(LOCAL_FILE_REMEDY);
     }
 }

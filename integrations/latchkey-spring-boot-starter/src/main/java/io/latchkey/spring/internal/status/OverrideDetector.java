@@ -1,17 +1,17 @@
 package io.latchkey.spring.internal.status;
 
-import io.latchkey.client.UnusedReason;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.internal.beans.ReconciliationRound;
 import io.latchkey.spring.internal.document.PropertyDocument;
 import io.latchkey.spring.internal.environment.ImportedKey;
-import io.latchkey.spring.internal.environment.ImportedNamespace;
+import io.latchkey.spring.internal.environment.Namespace;
 import io.latchkey.spring.internal.environment.NamespaceSource;
-import io.latchkey.spring.internal.environment.PropertySnapshot;
+import io.latchkey.spring.internal.environment.PropertyNames;
 import io.latchkey.spring.internal.environment.PropertySnapshot.Definition;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -27,52 +27,38 @@ import org.springframework.core.env.PropertySource;
 
 /** Finds keys whose values are not in use because another source, file, key or spelling takes precedence. */
 final class OverrideDetector {
-    private static final String LOCAL_FILE = "the local file ";
-
     private final ReconciliationRound round;
-    private final Map<ImportedKey, Set<String>> lastChanged;
+    private final Set<Namespace> installed = new HashSet<>();
 
-    /** @param lastChanged the properties that the last change of each key affected, if it is known */
-    OverrideDetector(ReconciliationRound round, Map<ImportedKey, Set<String>> lastChanged) {
+    OverrideDetector(ReconciliationRound round) {
         this.round = round;
-        this.lastChanged = lastChanged;
+        NamespaceSource.in(round.context.getEnvironment()).forEach(source -> installed.add(source.namespace));
     }
 
-    /** Returns the affected keys of a namespace, with the reasons. */
-    Map<ImportedKey, UnusedReason> detect(ImportedNamespace namespace) {
-        Map<ImportedKey, UnusedReason> reasons = new HashMap<>();
-        Map<String, String> plainKeys = namespace.plainKeys();
-        boolean replaced = NamespaceSource.in(round.context.getEnvironment()).stream()
-                .noneMatch(source -> source.namespace.equals(namespace));
-        round.desired.byKey().forEach((key, definitions) -> {
-            if (key.namespace().equals(namespace)) {
-                definitions.values().stream()
-                        .sorted(Comparator.comparing(Definition::spelling))
-                        .forEach(each -> reasons.computeIfAbsent(
-                                key,
-                                same -> replaced
-                                        ? whyNotCopied(each)
-                                        : whyOverridden(each, !plainKeys.containsKey(key.name()))));
-            }
-        });
-        // Two keys such as pool/max and pool.max define the same property, so the snapshot has only the winner.
-        plainKeys.forEach((name, property) -> {
-            ImportedKey key = new ImportedKey(namespace, name);
-            Definition winner = round.desired.bySpelling().get(property);
-            if (winner != null && !round.desired.byKey().containsKey(key)) {
-                reasons.put(key, WhyUnused.OVERRIDDEN.because(winner.key().toString()));
-            }
-        });
-        return reasons;
+    /**
+     * Returns why one of a key's definitions is not in use, or null.
+     *
+     * @param changed the properties that the key's last change affected, or null if it is unknown
+     */
+    @Nullable
+    KeyStatus detect(Collection<Definition> definitions, @Nullable Set<String> changed) {
+        return definitions.stream()
+                .sorted(Comparator.comparing(Definition::spelling))
+                .map(each ->
+                        installed.contains(each.key().namespace()) ? whyOverridden(each, changed) : whyNotCopied(each))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** A library has replaced the source with a copy, which no longer changes. */
-    private @Nullable UnusedReason whyNotCopied(Definition definition) {
+    private @Nullable KeyStatus whyNotCopied(Definition definition) {
         Winner winner = winner(definition.property());
         ConfigurationProperty copy = winner == null ? null : winner.property();
         return copy != null && String.valueOf(copy.getValue()).equals(definition.value())
                 ? null
-                : WhyUnused.RESTART.because("another library keeps a copy of the application's properties");
+                : KeyStatus.notInUse(
+                        WhyUnused.RESTART.because("another library keeps a copy of the application's properties"));
     }
 
     /**
@@ -80,8 +66,8 @@ final class OverrideDetector {
      * a start without a gray value, the last change is unknown, and all count except those that a profile-specific file
      * overrides.
      */
-    private @Nullable UnusedReason whyOverridden(Definition definition, boolean file) {
-        Set<String> changed = lastChanged.get(definition.key());
+    private @Nullable KeyStatus whyOverridden(Definition definition, @Nullable Set<String> changed) {
+        boolean file = definition.isInFile();
         if (file && changed != null && !changed.contains(definition.spelling())) {
             return null;
         }
@@ -89,8 +75,7 @@ final class OverrideDetector {
         if (winner == null) {
             return null;
         }
-        String name = winner.describe();
-        String remedy = name.startsWith(LOCAL_FILE) ? KeyStatus.LOCAL_FILE_REMEDY : "";
+        String property = file ? " (" + definition.spelling() + ")" : "";
         NamespaceSource ours = NamespaceSource.behind(winner.source());
         PropertyDocument document = ours == null ? null : ours.document();
         if (ours != null && document != null) {
@@ -102,10 +87,21 @@ final class OverrideDetector {
                     : changed == null && file && document.profile() != null) {
                 return null;
             }
-            name = sameKey ? "'" + spelling + "' in the same file" : key.toString();
-            remedy = "";
+            String name = sameKey ? "'" + spelling + "' in the same file" : key.toString();
+            return overridden(KeyStatus.Kind.OVERRIDDEN, name + property);
         }
-        return WhyUnused.OVERRIDDEN.because((file ? name + " (" + definition.spelling() + ")" : name) + remedy);
+        if (winner.origin() instanceof TextResourceOrigin text && text.getResource() != null) {
+            String name = Objects.requireNonNullElse(
+                    text.getResource().getFilename(), text.getResource().getDescription());
+            return overridden(
+                    KeyStatus.Kind.OVERRIDDEN_BY_LOCAL_FILE,
+                    "the local file " + name + property + "; remove the property from that file, or delete the file");
+        }
+        return overridden(KeyStatus.Kind.OVERRIDDEN, winner.describe() + property);
+    }
+
+    private static KeyStatus overridden(KeyStatus.Kind kind, String by) {
+        return new KeyStatus(kind, WhyUnused.OVERRIDDEN.because(by).text());
     }
 
     /**
@@ -113,7 +109,7 @@ final class OverrideDetector {
      * source {@code hosts=a,b} takes precedence over {@code hosts[0]=a}.
      */
     private @Nullable Winner winner(ConfigurationPropertyName property) {
-        ConfigurationPropertyName list = PropertySnapshot.listOf(property);
+        ConfigurationPropertyName list = PropertyNames.listOf(property);
         boolean element = !list.equals(property);
         for (ConfigurationPropertySource source : round.sources) {
             ConfigurationProperty found = find(source, list);
@@ -152,17 +148,18 @@ final class OverrideDetector {
                     : property.getName().toString();
         }
 
-        /** Describes a source that is not a namespace. */
-        String describe() {
+        @Nullable
+        Origin origin() {
             Origin origin = property == null ? null : property.getOrigin();
-            if (origin instanceof PropertySourceOrigin outer) {
-                origin = OriginLookup.getOrigin(outer.getPropertySource(), outer.getPropertyName());
-            }
-            if (origin instanceof SystemEnvironmentOrigin variable) {
+            return origin instanceof PropertySourceOrigin outer
+                    ? OriginLookup.getOrigin(outer.getPropertySource(), outer.getPropertyName())
+                    : origin;
+        }
+
+        /** Describes a source that is neither a namespace nor a file. */
+        String describe() {
+            if (origin() instanceof SystemEnvironmentOrigin variable) {
                 return "the environment variable " + variable.getProperty();
-            } else if (origin instanceof TextResourceOrigin text && text.getResource() != null) {
-                String file = text.getResource().getFilename();
-                return LOCAL_FILE + (file == null ? text.getResource().getDescription() : file);
             }
             String name = source.getUnderlyingSource() instanceof PropertySource<?> known ? known.getName() : "";
             return switch (name) {

@@ -16,6 +16,7 @@ import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.Lookups;
 import io.latchkey.spring.internal.environment.PendingChange;
 import io.latchkey.spring.internal.environment.PropertyChanges;
+import io.latchkey.spring.internal.environment.PropertyNames;
 import io.latchkey.spring.internal.environment.PropertySnapshot;
 import io.latchkey.spring.internal.environment.PropertySnapshot.Definition;
 import io.latchkey.spring.internal.environment.ReadTracker;
@@ -27,10 +28,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -44,7 +45,6 @@ public final class StatusEvaluator {
     private static final String ENUMERATION_MARKER = "java.vm.specification.vendor";
 
     private static final int RECENT_KEYS_MAX = 10_000;
-    private static final int NAMED_MAX = 3;
 
     private final List<ImportedNamespace> namespaces;
     private final BeanGraph graph;
@@ -54,6 +54,11 @@ public final class StatusEvaluator {
 
     /** The properties that the last change of each key affected, if it is known. Oldest first. */
     private final Map<ImportedKey, Set<String>> lastChanged = new LinkedHashMap<>();
+
+    private final DefinitionStatuses definitions = new DefinitionStatuses(lastChanged);
+
+    /** The statuses that the last evaluation has found, in addition to those of the {@link #definitions}. */
+    private Map<ImportedKey, KeyStatus> found = Map.of();
 
     /** The names that listeners have confirmed, each with the snapshot whose value they applied. */
     private final Map<String, PropertySnapshot> newConfirmations = new ConcurrentHashMap<>();
@@ -92,6 +97,7 @@ public final class StatusEvaluator {
             changed.removeIf(name -> sameValue(before.get(name), after.get(name)));
             lastChanged.remove(change.key());
             lastChanged.put(change.key(), changed);
+            definitions.changed(change.key());
         }
         while (lastChanged.size() > RECENT_KEYS_MAX) {
             lastChanged.remove(lastChanged.keySet().iterator().next());
@@ -102,7 +108,18 @@ public final class StatusEvaluator {
         return first != null && second != null && first.value().equals(second.value());
     }
 
-    public Map<ImportedKey, KeyStatus> evaluate(ReconciliationRound round, List<RefreshTarget> targets) {
+    /** Returns the status as of the last evaluation, or null if the key is plainly applied. */
+    public @Nullable KeyStatus status(ImportedKey key) {
+        return found.containsKey(key) ? found.get(key) : definitions.get(key);
+    }
+
+    /**
+     * Returns the keys whose status may have changed.
+     *
+     * @param refused the statuses of the keys whose changes were not accepted
+     */
+    public Set<ImportedKey> evaluate(
+            ReconciliationRound round, List<RefreshTarget> targets, Map<ImportedKey, KeyStatus> refused) {
         copies.update();
         Evaluation evaluation = new Evaluation(round);
         evaluation.compareConfirmations();
@@ -112,9 +129,9 @@ public final class StatusEvaluator {
                 .forEach((read, lookups) -> evaluation.startupReads(read.reader(), read.snapshot(), lookups));
         evaluation.outdatedConfirmations();
         reads.typed.all().forEach(evaluation::typedRead);
-        OverrideDetector overrides = new OverrideDetector(round, lastChanged);
+
         for (ImportedNamespace namespace : namespaces) {
-            overrides.detect(namespace).forEach((key, reason) -> evaluation.add(key, KeyStatus.notInUse(reason)));
+
             namespace
                     .problems(round.context.getEnvironment())
                     .forEach((key, explanation) ->
@@ -127,9 +144,15 @@ public final class StatusEvaluator {
                                     KeyStatus.Kind.UNCONFIRMED,
                                     "it defines no property, because it is not valid UTF-8")));
         }
-        evaluation.unreadKeys();
+
         awaitingRestart = Map.copyOf(evaluation.earlierRestarts);
-        return evaluation.statuses;
+        Set<ImportedKey> affected = definitions.update(round);
+        affected.addAll(found.keySet());
+        found = evaluation.statuses;
+        found.replaceAll((key, status) -> status.worse(Objects.requireNonNullElse(definitions.get(key), status)));
+        found.putAll(refused);
+        affected.addAll(found.keySet());
+        return affected;
     }
 
     private final class Evaluation implements StatusReport {
@@ -144,18 +167,14 @@ public final class StatusEvaluator {
         private final Map<String, Lookups> references = new HashMap<>();
         private final Map<PropertySnapshot, PropertyChanges> changes = new HashMap<>();
 
-        /** The current definitions, and the keys whose last change removed one, by property or enclosing list. */
-        private final Map<ConfigurationPropertyName, List<Definition>> definitions;
-
+        /** The keys whose last change removed a definition, by property or enclosing list. */
         private final Map<ConfigurationPropertyName, List<ImportedKey>> removedBy = new HashMap<>();
 
         Evaluation(ReconciliationRound round) {
             this.round = round;
-            this.definitions = round.desired.bySpelling().values().stream()
-                    .collect(Collectors.groupingBy(each -> PropertySnapshot.listOf(each.property())));
             lastChanged.forEach((key, names) -> names.stream()
                     .filter(name -> !defines(key, name))
-                    .map(name -> PropertySnapshot.listOf(ConfigurationPropertyName.adapt(name, '.')))
+                    .map(PropertyNames::listOf)
                     .forEach(whole -> removedBy
                             .computeIfAbsent(whole, same -> new ArrayList<>())
                             .add(key)));
@@ -268,9 +287,7 @@ public final class StatusEvaluator {
         void typedRead(TypedReads.Read read) {
             if (!read.converts(round.context.getEnvironment())) {
                 Lookups inputs = referencesOf(read.name());
-                Set<ConfigurationPropertyName> properties = current().bySpelling().values().stream()
-                        .filter(each ->
-                                inputs.containsCanonical(each.property()) || inputs.containsLiteral(each.spelling()))
+                Set<ConfigurationPropertyName> properties = current().definitionsAmong(inputs).stream()
                         .map(Definition::property)
                         .collect(Collectors.toSet());
                 String reason = "'" + read.name() + "' cannot be converted to "
@@ -318,30 +335,25 @@ public final class StatusEvaluator {
         }
 
         void compareConfirmations() {
-            List<Definition> referrers = current().bySpelling().values().stream()
-                    .filter(each -> each.value().contains("${"))
-                    .toList();
             newConfirmations.forEach((name, snapshot) -> {
-                confirmations.put(name, snapshot.select(inputsOf(name, referrers)));
+                confirmations.put(name, inputsOf(name, snapshot));
                 newConfirmations.remove(name, snapshot);
             });
             confirmations.forEach((name, applied) -> {
-                PropertySnapshot now = current().select(inputsOf(name, referrers));
+                PropertySnapshot now = inputsOf(name, current());
                 confirmed.put(name, new PropertyChanges(applied, now, round.sources).withReferrers(this::referencesOf));
             });
         }
 
-        /** Matches the properties at or under a name, and those in their placeholders. */
-        private Predicate<Definition> inputsOf(String name, List<Definition> referrers) {
+        /** Selects the properties at or under a name, and those in their current placeholders. */
+        private PropertySnapshot inputsOf(String name, PropertySnapshot snapshot) {
             ConfigurationPropertyName root = ConfigurationPropertyName.adapt(name, '.');
-            List<Lookups> inputs = new ArrayList<>(List.of(referencesOf(name)));
-            referrers.stream()
-                    .filter(each -> PropertyChanges.isAtOrUnder(root, each.property()))
-                    .forEach(each -> inputs.add(referencesOf(each.spelling())));
-            return each -> PropertyChanges.isAtOrUnder(root, each.property())
-                    || inputs.stream()
-                            .anyMatch(lookups -> lookups.containsCanonical(each.property())
-                                    || lookups.containsLiteral(each.spelling()));
+            List<Definition> inputs = new ArrayList<>(snapshot.definitionsAtOrUnder(root));
+            inputs.addAll(snapshot.definitionsAmong(referencesOf(name)));
+            current().definitionsAtOrUnder(root).stream()
+                    .filter(Definition::hasPlaceholder)
+                    .forEach(each -> inputs.addAll(snapshot.definitionsAmong(referencesOf(each.spelling()))));
+            return snapshot.select(inputs);
         }
 
         /** A listener that confirmed one value has replaced what the beans had, so it must confirm the next one too. */
@@ -398,7 +410,7 @@ public final class StatusEvaluator {
             }
             // A list can be defined as one value or by its elements, and is used as a whole.
             Set<ConfigurationPropertyName> wholes =
-                    properties.stream().map(PropertySnapshot::listOf).collect(Collectors.toSet());
+                    properties.stream().map(PropertyNames::listOf).collect(Collectors.toSet());
             for (Definition each : definitionsByWhole(wholes)) {
                 boolean wins = current()
                         .byProperty()
@@ -423,48 +435,24 @@ public final class StatusEvaluator {
         }
 
         private boolean isAmong(Definition property, Set<ConfigurationPropertyName> changed) {
-            return changed.contains(PropertySnapshot.listOf(property.property()))
-                    || (property.value().contains("${")
+            return changed.contains(PropertyNames.listOf(property.property()))
+                    || (property.hasPlaceholder()
                             && changed.stream().anyMatch(referencesOf(property.spelling())::containsCanonical));
         }
 
         private static Set<ConfigurationPropertyName> wholesOf(Set<String> names) {
-            return names.stream()
-                    .map(name -> PropertySnapshot.listOf(ConfigurationPropertyName.adapt(name, '.')))
-                    .collect(Collectors.toSet());
+            return names.stream().map(PropertyNames::listOf).collect(Collectors.toSet());
         }
 
         private List<Definition> definitionsByWhole(Set<ConfigurationPropertyName> wholes) {
             return wholes.stream()
-                    .flatMap(whole -> definitions.getOrDefault(whole, List.of()).stream())
+                    .flatMap(whole -> current().definitionsOf(whole).stream())
+                    .filter(each -> each.equals(current().bySpelling().get(each.spelling())))
                     .toList();
         }
 
         private boolean defines(ImportedKey key, String spelling) {
             return current().byKey().getOrDefault(key, Map.of()).containsKey(spelling);
-        }
-
-        /** For a file that has changed, only the properties of its last change are of interest. */
-        void unreadKeys() {
-            current().byKey().forEach((key, ofKey) -> {
-                Set<String> changed = lastChanged.get(key);
-                List<String> unread = ofKey.values().stream()
-                        .filter(each -> changed == null || changed.contains(each.spelling()))
-                        .filter(each -> !reads.everRead.containsCanonical(each.property())
-                                && !reads.everRead.containsLiteral(each.spelling()))
-                        .map(Definition::spelling)
-                        .sorted()
-                        .toList();
-                if (!unread.isEmpty()) {
-                    String names = unread.stream().limit(NAMED_MAX).collect(Collectors.joining("', '", "'", "'"));
-                    String more = unread.size() > NAMED_MAX ? " and " + (unread.size() - NAMED_MAX) + " more" : "";
-                    add(
-                            key,
-                            new KeyStatus(
-                                    KeyStatus.Kind.UNREAD,
-                                    "nothing has read " + names + more + "; check the spelling"));
-                }
-            });
         }
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.ConfigValue;
-import io.latchkey.spring.LatchkeyAutoConfiguration;
 import io.latchkey.spring.LatchkeyProperties;
 import io.latchkey.spring.Locked;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.aot.generate.ClassNameGenerator;

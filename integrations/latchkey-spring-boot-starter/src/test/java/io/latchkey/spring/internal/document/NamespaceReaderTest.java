@@ -27,7 +27,7 @@ class NamespaceReaderTest {
     private List<PropertyDocument> readAll(Map<String, String> keys) {
         Map<String, KeyContent> contents = new HashMap<>();
         keys.forEach((key, text) -> contents.put(key, reader.read(key, text)));
-        return reader.documents(contents);
+        return reader.empty().with(contents).documents();
     }
 
     private String errorOf(String key, String text) {

@@ -131,9 +131,9 @@ class FileRulesCorpusTest {
         } catch (RuntimeException e) {
             return null;
         }
-        NamespaceSource.in(environment).stream().findFirst().ifPresent(source -> {
-            source.namespace.stage(environment, List.of()); // as the initializer does
-            source.namespace.commit();
+        ImportedNamespace.in(environment).stream().findFirst().ifPresent(imported -> {
+            imported.stage(environment, List.of()); // as the initializer does
+            imported.commit();
         });
         return effective(environment);
     }
@@ -166,7 +166,7 @@ class FileRulesCorpusTest {
             if (source instanceof EnumerablePropertySource<?> enumerable) {
                 Stream.of(enumerable.getPropertyNames())
                         .filter(name -> name.startsWith("t."))
-                        .map(name -> PropertySnapshot.listOf(ConfigurationPropertyName.adapt(name, '.')))
+                        .map(name -> PropertyNames.listOf(ConfigurationPropertyName.adapt(name, '.')))
                         .forEach(name -> values.put(
                                 name.toString().replace("-", ""),
                                 name.toString().contains("list")

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
-import io.latchkey.spring.LatchkeyAutoConfiguration;
 import io.latchkey.spring.LockFixture;
 import io.latchkey.spring.Locked;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;

@@ -3,9 +3,9 @@ package io.latchkey.spring.internal.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.LockClient;
-import io.latchkey.spring.LatchkeyAutoConfiguration;
 import io.latchkey.spring.LockFixture;
 import io.latchkey.spring.Locked;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.latchkey.spring.internal.refresh;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.spring.Delivery;
-import io.latchkey.spring.LatchkeyAutoConfiguration;
+import io.latchkey.spring.autoconfigure.LatchkeyAutoConfiguration;
 import io.latchkey.test.LatchkeyServer;
 import java.util.ArrayList;
 import java.util.List;

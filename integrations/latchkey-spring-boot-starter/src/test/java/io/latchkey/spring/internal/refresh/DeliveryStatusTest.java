@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.refresh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.ConfigRelease;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.spring.ConfigurationChanged;
 import jakarta.annotation.PostConstruct;
@@ -9,8 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +27,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 
 /** Situations in which a key must not be reported as applied, or must not stay rejected. */
 class DeliveryStatusTest extends ApplicationFixture {
@@ -262,5 +267,35 @@ class DeliveryStatusTest extends ApplicationFixture {
         assertThat(put("range.max", "9")).contains(APPLIED);
         assertThat(context.getBean(ReconciliationTest.Range.class).core).isEqualTo(9);
         assertThat(context.getBean(ConfigWatchLifecycle.class).unused()).isEmpty();
+    }
+
+    @Test
+    void a_change_examines_only_its_own_keys_and_the_others_keep_their_status() throws Exception {
+        ConfigRelease release = admin.release();
+        IntStream.range(0, 300).forEach(i -> release.put(namespace + "/item" + i, "1"));
+        release.publish().toCompletableFuture().join();
+        arguments.add("--item1=2");
+        start();
+        Set<String> examined = ConcurrentHashMap.newKeySet();
+        Map<String, Object> local = new ConcurrentHashMap<>();
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("local", local) {
+            @Override
+            public Object getProperty(String name) {
+                examined.add(name);
+                return super.getProperty(name);
+            }
+        });
+        put("item0", "2");
+        examined.clear();
+
+        assertThat(put("item2", "2")).contains(APPLIED, "nothing has read 'item2'");
+        assertThat(examined).filteredOn(name -> name.startsWith("item")).allMatch(name -> name.startsWith("item2"));
+        ConfigWatchLifecycle watch = context.getBean(ConfigWatchLifecycle.class);
+        assertThat(watch.unused()).containsOnlyKeys(namespace + "/item1");
+
+        local.put("item3", "2");
+        context.getEnvironment().getProperty("item2");
+        assertThat(put("item2", "3")).doesNotContain("nothing has read 'item2'");
+        assertThat(watch.unused()).containsOnlyKeys(namespace + "/item1", namespace + "/item3");
     }
 }

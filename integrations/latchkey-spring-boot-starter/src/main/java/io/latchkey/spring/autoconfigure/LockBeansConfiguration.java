@@ -1,8 +1,12 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockTracer;
 import io.latchkey.client.metrics.LockObservations;
+import io.latchkey.spring.CurrentLock;
+import io.latchkey.spring.Elections;
+import io.latchkey.spring.LatchkeyProperties;
+import io.latchkey.spring.Locked;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LockClientSource;
 import io.latchkey.spring.internal.connection.LockClients;
@@ -60,7 +64,7 @@ class LockBeansConfiguration {
 
     @Bean
     Elections latchkeyElections(ElectionTerms terms) {
-        return new Elections(terms);
+        return new Elections(terms::current);
     }
 
     @Bean
@@ -127,7 +131,7 @@ class LockBeansConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static CurrentLock latchkeyCurrentLock(HeldLocks held) {
-        return new CurrentLock(held);
+        return new CurrentLock(held::innermost);
     }
 
     // The following beans bind their properties directly: a post-processor must not depend on LatchkeyProperties.

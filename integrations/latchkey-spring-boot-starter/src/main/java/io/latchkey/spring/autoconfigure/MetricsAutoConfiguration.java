@@ -1,4 +1,4 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
 import io.latchkey.client.metrics.ConfigViewMetrics;
 import io.latchkey.client.metrics.LockClientMetrics;

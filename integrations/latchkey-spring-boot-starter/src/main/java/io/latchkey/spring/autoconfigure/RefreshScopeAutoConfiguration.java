@@ -1,5 +1,6 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
+import io.latchkey.spring.ConfigurationChanged;
 import io.latchkey.spring.internal.beans.SpringCloudBridge;
 import java.lang.reflect.Method;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.WhyUnused;

@@ -1,8 +1,9 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
+import io.latchkey.spring.LatchkeyProperties;
 import io.latchkey.spring.internal.aot.LatchkeyRuntimeHints;
 import io.latchkey.spring.internal.connection.ClientOptionsMapper;
 import io.latchkey.spring.internal.connection.LazyClient;

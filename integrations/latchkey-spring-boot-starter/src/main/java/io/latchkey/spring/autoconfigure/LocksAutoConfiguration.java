@@ -1,5 +1,7 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
+import io.latchkey.spring.LatchkeyLockProvider;
+import io.latchkey.spring.LatchkeyLockRegistry;
 import io.latchkey.spring.internal.connection.LockClientSource;
 import io.latchkey.spring.internal.connection.LockClients;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -17,7 +19,7 @@ import org.springframework.integration.support.locks.LockRegistry;
  */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
 public class LocksAutoConfiguration {
-    static final String PREFIX = "latchkey.lock-prefix";
+    public static final String PREFIX = "latchkey.lock-prefix";
 
     private static String prefix(Environment environment, String use) {
         String application = environment.getProperty("spring.application.name", "");

@@ -1,4 +1,4 @@
-package io.latchkey.spring;
+package io.latchkey.spring.autoconfigure;
 
 import io.latchkey.spring.internal.health.CanaryHealthMonitor;
 import io.latchkey.spring.internal.health.HealthSource;
