@@ -5,7 +5,7 @@ import { blame } from '../../main/resources/admin-ui/js/logic/blame.js';
 import { heldVersion, labelsOf } from '../../main/resources/admin-ui/js/logic/delivery.js';
 import { formatOf } from '../../main/resources/admin-ui/js/logic/formats.js';
 import { formatDocument } from '../../main/resources/admin-ui/js/logic/format-document.js';
-import { planOf, splitIntoReleases } from '../../main/resources/admin-ui/js/logic/plan.js';
+import { changedFirst, stepOf } from '../../main/resources/admin-ui/js/logic/plan.js';
 import { ownerOf } from '../../main/resources/admin-ui/js/logic/znode.js';
 
 const text = (/** @type {string} */ value) => ({ value, encoding: 'utf-8' });
@@ -81,8 +81,7 @@ test('rejects unterminated XML in linear time', () => {
 });
 
 test('a plan lists changed keys first', () => {
-  const present = new Map([['a', { ...text('1'), version: 3 }], ['b', { ...text('2'), version: 1 }]]);
-  const plan = planOf(present, new Map([['a', text('1')], ['c', text('3')], ['b', text('9')]]));
+  const plan = changedFirst([stepOf('a', { ...text('1'), version: 3 }, text('1')), stepOf('c', null, text('3')), stepOf('b', { ...text('2'), version: 1 }, text('9'))]);
   assert.deepEqual(plan.map(step => `${step.kind} ${step.key} ${step.before?.version}`), ['changed b 1', 'new c undefined', 'same a 3']);
 });
 
@@ -90,12 +89,4 @@ test('maps a znode to its key or lock', () => {
   assert.deepEqual(ownerOf('/config/orders/db/url'), { kind: 'key', name: 'orders/db/url', place: ['config', 'orders', 'db/url'] });
   assert.deepEqual(ownerOf('/locks/orders/17/_c_25017594-lock-0000000000'), { kind: 'lock', name: 'orders/17', place: ['locks', '/locks/orders/17'] });
   assert.equal(ownerOf('/app/x'), null);
-});
-
-test('splits oversized plans into several releases', () => {
-  const steps = (/** @type {number} */ count, /** @type {number} */ bytes) => planOf(new Map(), new Map(Array.from({ length: count }, (_, i) => [`key-${i}`, text('x'.repeat(bytes))])));
-  assert.deepEqual(splitIntoReleases(steps(1000, 10)).map(part => part.length), [1000]);
-  assert.deepEqual(splitIntoReleases(steps(3, 1_000_000)).map(part => part.length), [1, 1, 1]);
-  assert.equal(splitIntoReleases(steps(5000, 10)).flat().length, 5000);
-  assert.deepEqual(splitIntoReleases([]), []);
 });

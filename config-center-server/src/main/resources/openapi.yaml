@@ -1501,6 +1501,118 @@ paths:
                   content: {type: string, description: The file's text}
                   warnings: {type: array, items: {type: string}, description: "Omitted values, and names that some readers reject"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/plan:
+    post:
+      tags: [releases]
+      operationId: plan
+      x-permission: read NS/KEY
+      summary: Compare a wanted state with the published values, without changing anything
+      description: >-
+        The wanted state is `changes`, `at` or `undo`. Keys that the caller may not read count as absent. The namespace
+        need not exist. Publish each step with the version of `current` as `ifVersion`, or with 0 if there is none.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - name: limit
+          in: query
+          description: Maximum number of steps
+          schema: {type: integer, minimum: 1, maximum: 10000, default: 10000}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                changes:
+                  type: array
+                  description: The wanted values. If they exceed one request, send them in key order and set `more`
+                  items: {$ref: "#/components/schemas/WantedChange"}
+                at: {type: string, description: "The release, zxid or time to restore. Unchanged keys are omitted"}
+                undo: {type: array, items: {type: integer}, description: "The releases to undo, in order. Unchanged keys are omitted"}
+                prefix: {type: string, description: "Also list the other keys under this prefix, which must contain `changes`. Empty for the whole namespace"}
+                prune: {type: boolean, default: false, description: Delete these other keys}
+                onConflict: {type: string, enum: [skip, overwrite, abort], default: overwrite, description: "Whether a key with a different value gets `KEEP`, `CHANGE` or `CONFLICT`"}
+                after: {type: string, description: The `next` of the previous page. Changes up to this key are ignored}
+                more: {type: boolean, default: false, description: End the page at the last key of `changes`}
+                zxid: {type: string, description: "The `zxid` of the first page, so that all pages describe one state"}
+      responses:
+        "200":
+          description: A page of steps, in key order
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [zxid, namespaceExists, steps]
+                properties:
+                  zxid: {$ref: "#/components/schemas/Zxid"}
+                  namespaceExists: {type: boolean}
+                  steps:
+                    type: array
+                    items:
+                      type: object
+                      required: [key, kind]
+                      properties:
+                        key: {type: string}
+                        kind:
+                          type: string
+                          enum: [ADD, CHANGE, DELETE, UNCHANGED, KEEP, CONFLICT, OTHER]
+                          description: "`CONFLICT` also marks a failed `ifVersion`. `OTHER` is a key under `prefix` that is neither wanted nor pruned"
+                        current: {$ref: "#/components/schemas/Entry", description: "The published value, except for `OTHER`"}
+                        restored: {$ref: "#/components/schemas/Entry", description: "With `at` or `undo`, the value to restore"}
+                        undoes:
+                          type: object
+                          description: The key's last release, if it is an override, or a rollback that has withdrawn the wanted value
+                          required: [release, rollback, author, comment]
+                          properties:
+                            release: {type: integer}
+                            rollback: {type: boolean}
+                            author: {type: string}
+                            comment: {type: string}
+                  next: {type: string, description: The `after` value for the next page. Absent on the last page}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/plan/parts:
+    post:
+      tags: [releases]
+      operationId: planParts
+      x-permission: write NS/KEY
+      summary: Divide changes into as few releases as possible, without changing anything
+      description: If the list exceeds one request, start the next request with the changes of the last part.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [changes]
+              properties:
+                author: {type: string, maxLength: 200, description: Author of the releases}
+                comment: {type: string, maxLength: 2000, description: Comment of the releases}
+                drafts: {type: boolean, default: false, description: Whether the changes are first saved as drafts}
+                changes:
+                  type: array
+                  description: The keys, each with the length of its new value, or 0 for a deletion
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [key, bytes]
+                    properties:
+                      key: {type: string}
+                      bytes: {type: integer, minimum: 0}
+      responses:
+        "200":
+          description: The parts
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [counts]
+                properties:
+                  counts: {type: array, items: {type: integer}, description: The number of consecutive changes in each release}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/preflight:
     post:
       tags: [releases]

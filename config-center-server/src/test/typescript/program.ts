@@ -188,6 +188,8 @@ async function releases() {
   await refused(409, client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/promote", { params: second, body: {} }));
   await done(client.POST("/api/v1/namespaces/{namespace}/releases/{release}/undo", { params: { path: { namespace: "shop", release: 2 } }, body: {} }));
   await done(client.POST("/api/v1/namespaces/{namespace}/property-changes", { params: of, body: { key: "app.yaml", after: "a: 1" } }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/plan", { params: of, body: { at: "2" } }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/plan/parts", { params: of, body: { changes: [{ key: "a", bytes: 1 }] } }));
   await done(client.POST("/api/v1/namespaces/{namespace}/preflight", { params: of, body: { at: "2" } }));
   await done(client.POST("/api/v1/namespaces/{namespace}/restore", { params: of, body: { at: "2" } }));
 }

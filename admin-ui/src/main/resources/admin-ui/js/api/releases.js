@@ -2,10 +2,11 @@
 import { toBase64, toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { draftPath } from './config.js';
-import { authorHeaders, call, json, query, read, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, query, read, READ_TIMEOUT_MS, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
+/** @typedef {import('../logic/plan.js').Step} Step */
 
 /**
  * Converts a value to a change in a release request.
@@ -14,14 +15,65 @@ import { namespacePath } from './urls.js';
  */
 function toChange(key, content) {
   if (!content) return { key, delete: true };
-  if (isText(content)) return { key, value: content.value };
+  // JSON would expand each control character to six bytes.
+  if (isText(content) && !/[^\t\n\r -\uffff]/.test(content.value)) return { key, value: content.value };
   return { key, valueBase64: content.encoding === 'base64' ? content.value : toBase64(toBytes(content)) };
 }
 
-/** Converts steps to changes that are conditional on the displayed versions. @param {import('../logic/plan.js').Step[]} steps */
+/** Converts steps to changes that are conditional on the displayed versions. @param {Step[]} steps */
 export const toChanges = steps => steps.map(({ key, before, after }) => ({ ...toChange(key, after), ifVersion: before?.version ?? 0 }));
-/** @param {import('../logic/plan.js').Step[]} steps */
+/** @param {Step[]} steps */
 export const versionsOf = steps => Object.fromEntries(steps.map(({ key, before }) => [key, before?.version ?? 0]));
+
+/** Leaves a margin to the server's limit on a request body. */
+const REQUEST_BYTES_MAX = 3_000_000;
+/** More than the JSON around a key, so that a request has no more keys than a page of the response. */
+const BYTES_OF_KEY = 300;
+
+/** Returns as many of the first changes as fit into one request. @template {{key: string, value?: string, valueBase64?: string}} T @param {T[]} changes */
+function leading(changes) {
+  let bytes = 0;
+  const end = changes.findIndex(({ key, value = '', valueBase64 = '' }) => (bytes += BYTES_OF_KEY + 3 * (key.length + value.length) + valueBase64.length) > REQUEST_BYTES_MAX);
+  return end < 0 ? changes : changes.slice(0, Math.max(1, end));
+}
+
+const KINDS = { ADD: 'new', CHANGE: 'changed', DELETE: 'gone', UNCHANGED: 'same' };
+
+/**
+ * Returns the server's steps from the published values to these, in key order.
+ * @param {string} ns @param {Map<string, Content|null>} wanted null deletes a key
+ * @return {Promise<Step[]>}
+ */
+export async function planChanges(ns, wanted) {
+  const steps = [];
+  let zxid;
+  for (let rest = [...wanted.keys()].sort().map(key => toChange(key, wanted.get(key) ?? null)); rest.length;) {
+    const page = await call('POST', `${namespacePath(ns)}/plan`, { ...json({ changes: leading(rest), zxid }), silentMs: READ_TIMEOUT_MS });
+    steps.push(...page.steps.map(({ key, kind, current = null }) => ({ key, kind: KINDS[kind], before: current, after: wanted.get(key) ?? null })));
+    rest = rest.slice(page.steps.length);
+    zxid = page.zxid;
+  }
+  return steps;
+}
+
+/**
+ * Has the server divide steps into releases.
+ * @param {string} ns @param {Step[]} steps @param {{author?: string, comment?: string, drafts?: boolean}} [options]
+ * @return {Promise<Step[][]>}
+ */
+export async function partsOf(ns, steps, { author, comment, drafts } = {}) {
+  const sizes = steps.map(({ key, after }) => ({ key, bytes: after ? toBytes(after).length : 0 }));
+  const parts = [];
+  for (let from = 0; from < steps.length;) {
+    const changes = leading(sizes.slice(from));
+    const { counts } = changes.length === 1 ? { counts: [1] }
+      : await call('POST', `${namespacePath(ns)}/plan/parts`, { ...json({ author, comment, drafts, changes }), silentMs: READ_TIMEOUT_MS });
+    // The last part of a request may have room for the steps that follow.
+    if (from + changes.length < steps.length && counts.length > 1) counts.pop();
+    for (const count of counts) parts.push(steps.slice(from, from += count));
+  }
+  return parts;
+}
 
 const releasesPath = ns => `${namespacePath(ns)}/releases`;
 export const releases = (ns, limit, before) => read(`${releasesPath(ns)}${query({ limit, before })}`);

@@ -7,7 +7,7 @@ import { isText } from '../logic/draft.js';
 import { formatOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { hasConflictMarkers } from '../logic/merge.js';
-import { isMergeable, mergeStep, splitIntoReleases } from '../logic/plan.js';
+import { isMergeable, mergeStep } from '../logic/plan.js';
 import { subscribe } from '../stream/subscribe.js';
 import { Acknowledge } from './recipients.js';
 import { rolloutName } from './rollout-summary.js';
@@ -39,10 +39,13 @@ export function DeletionWarning({ ns, steps }) {
     let isCurrent = true;
     setLosses([]);
     if (deletions.length) {
-      api.preflight(ns, splitIntoReleases(deletions)).then(
-        report => isCurrent && setLosses(report.irreversible),
-        () => {}, // Publishing reports why the deletion is rejected.
-      );
+      api
+        .partsOf(ns, deletions)
+        .then(parts => api.preflight(ns, parts))
+        .then(
+          report => isCurrent && setLosses(report.irreversible),
+          () => {}, // Publishing reports why the deletion is rejected.
+        );
     }
     return () => {
       isCurrent = false;

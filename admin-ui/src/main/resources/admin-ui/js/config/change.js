@@ -3,7 +3,7 @@ import { signal } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { contentOf } from '../components/value.js';
 import { t } from '../i18n.js';
-import { basedOn, stepOf } from '../logic/plan.js';
+import { basedOn } from '../logic/plan.js';
 import { toast } from '../state.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
@@ -47,8 +47,8 @@ export function confirmChange(change) {
  * @param {string} ns @param {[key: string, after: Step['after'], base: number][]} values `base`: the version from which the user started, or 0 for no key
  */
 export async function stepsTo(ns, values) {
-  const current = await api.valuesOf(ns, values.map(([key]) => key));
-  return values.map(([key, after, base]) => basedOn(stepOf(key, current.get(key) ?? null, after), base));
+  const planned = new Map((await api.planChanges(ns, new Map(values.map(([key, after]) => [key, after])))).map(step => [step.key, step]));
+  return values.map(([key, , base]) => basedOn(/** @type {Step} */ (planned.get(key)), base));
 }
 
 /** @return {Promise<Change>} */

@@ -12,9 +12,8 @@ import { compareEntries, sameEntry } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
 import { environmentsOf } from '../logic/environments.js';
 import { matches } from '../logic/filter.js';
-import { basedOn, stepOf } from '../logic/plan.js';
 import { route, setQuery } from '../state.js';
-import { confirmChange } from './change.js';
+import { confirmChange, stepsTo } from './change.js';
 import { copyDescriptions } from './descriptions.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
 import { RemoteClusters } from './remote-clusters.js';
@@ -85,11 +84,11 @@ function Table({ names, rows, allReadable, onCopied }) {
   /** With two namespaces, values can be copied in both directions. */
   const ways = [...steps, ...(names.length === 2 ? [[1, 0]] : [])].filter(([, to]) => mayWrite[to])
     .map(([start, to]) => ({ from: start, to, rows: picked.filter(row => row.entries[start] && !sameEntry(row.entries[start], row.entries[to])) }));
-  const confirm = (way, title) => confirmChange({
-    ns: names[way.to], title, form: { comment: t('sides.comment', { from: names[way.from] }) },
-    steps: way.rows.map(row => basedOn(stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null), (chosen.get(row.key) ?? row).entries[way.to]?.version ?? 0)),
+  const plan = way => stepsTo(names[way.to], way.rows.map(row => [row.key, row.entries[way.from] ?? null, (chosen.get(row.key) ?? row).entries[way.to]?.version ?? 0]));
+  const confirm = (way, title) => confirmChange(plan(way).then(planned => ({
+    ns: names[way.to], title, form: { comment: t('sides.comment', { from: names[way.from] }) }, steps: planned,
     onDone: () => { copyDescriptions(names[way.from], names[way.to], way.rows.filter(row => row.entries[way.from]).map(row => row.key)); setChosen(new Map()); onCopied(); },
-  });
+  })));
   const copy = way => confirm(way, t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }));
   /** Covers all keys, whatever the filter. A key that the user may not read looks absent, so both sides must be readable in full. */
   const mirrorButton = ({ from, to }) => {

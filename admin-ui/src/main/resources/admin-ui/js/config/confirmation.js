@@ -1,10 +1,10 @@
 // The confirmation of a change: its differences, validation and recipients, and the ways to publish it.
-import { html, useMemo } from '../../vendor/ui.js';
-import { Problem } from '../api.js';
+import { html, useEffect, useState } from '../../vendor/ui.js';
+import { partsOf, Problem } from '../api.js';
 import { AuthorField } from '../components/author-field.js';
 import { usePermission } from '../hooks/permission.js';
 import { formatNumber, t } from '../i18n.js';
-import { needsDiff, splitIntoReleases } from '../logic/plan.js';
+import { needsDiff } from '../logic/plan.js';
 import { AudiencePicker } from './audience-picker.js';
 import { DeletionWarning, LateChanges, useConcurrentChange, ValueWarnings, WorkWarnings } from './change-warnings.js';
 import { closeChange } from './change.js';
@@ -78,7 +78,17 @@ const PlanError = ({ error, proposes }) => html`<p class="banner ${proposes ? 'w
 
 /** The consequences that need no acknowledgment. @param {Props} props */
 function Notices({ change: { ns, note, warnings = [] }, state: { chosen, route } }) {
-  const releases = useMemo(() => splitIntoReleases(chosen).length, [chosen]);
+  const [releases, setReleases] = useState(1);
+  useEffect(() => {
+    let isCurrent = true;
+    partsOf(ns, chosen).then(
+      parts => isCurrent && setReleases(parts.length),
+      () => {}, // Publishing repeats the request, and reports its failure.
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [ns, chosen]);
   const split = releases > 1 && !route.plan && !route.first;
   const createsNamespace = !ns.includes('/') && namespaces.value && !namespaceOf(ns);
   return html`

@@ -3,7 +3,7 @@ import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
 import { formatNumber, t } from '../i18n.js';
-import { planOf } from '../logic/plan.js';
+import { changedFirst } from '../logic/plan.js';
 import { profileFiles } from '../logic/profile-files.js';
 import { confirmChange } from './change.js';
 import { SplitDialog } from './split-dialog.js';
@@ -23,11 +23,7 @@ async function keysOf(ns, chosen) {
   }
 }
 
-async function planImport(ns, list) {
-  const wanted = await keysOf(ns, [...list]);
-  const present = await api.values(ns).catch(api.orIfAbsent([]));
-  return planOf(new Map(present.map(entry => /** @type {[string, any]} */ ([entry.key, entry]))), wanted);
-}
+const planImport = async (ns, list) => changedFirst(await api.planChanges(ns, await keysOf(ns, [...list])));
 
 function profileWarnings(ns, steps) {
   const merged = profileFiles(ns, steps.map(step => step.key));

@@ -11,12 +11,11 @@ import { describeAudience } from '../logic/audience.js';
 import { compareEntries } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { stepOf } from '../logic/plan.js';
 import { parsePointInTime } from '../logic/point-in-time.js';
 import { link } from '../state.js';
-import { confirmChange } from './change.js';
+import { confirmChange, stepsTo } from './change.js';
 import { ActiveGrayWarning } from './recipients.js';
-import { inParts } from './submit-change.js';
+import { inTurn } from './submit-change.js';
 import { ValueCells } from './value-cells.js';
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
@@ -82,11 +81,11 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
     if (!next.delete(key)) next.add(key);
     return next;
   });
-  const restore = () => confirmChange({
+  const restore = () => confirmChange(stepsTo(ns, back.map(({ key, entries }) => [key, entries[0] ?? null, entries[1]?.version ?? 0])).then(planned => ({
     ns, title: t('past.restore.title', { ns, time }), form: { comment: t('past.comment', { time }) }, endsRollouts: back.length === different.length,
-    steps: back.map(({ key, entries }) => stepOf(key, entries[1] ?? null, entries[0] ?? null)), onDone: () => { setChosen(new Set()); refresh(); },
-    restore: (signed, steps) => inParts(steps, part => api.restore(ns, { ...signed, at, versions: api.versionsOf(part) })),
-  });
+    steps: planned, onDone: () => { setChosen(new Set()); refresh(); },
+    restore: async (signed, steps) => inTurn(await api.partsOf(ns, steps, signed), part => api.restore(ns, { ...signed, at, versions: api.versionsOf(part) })),
+  })));
   return html`<div class="row" id="past"><strong role="status">${t(!then.length ? 'past.nothing' : different.length ? 'past.title' : 'past.equal', { time, n: formatNumber(different.length) })}</strong>
       <span class="spacer"></span>
       ${then.length > 0 && html`<label class="choice"><input type="checkbox" name="whole" checked=${whole} onChange=${e => setWhole(e.target.checked)} />${t('past.whole')}</label>`}

@@ -5,7 +5,7 @@ import { Dialog } from '../components/dialog.js';
 import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { toBase64 } from '../logic/content.js';
-import { planOf } from '../logic/plan.js';
+import { changedFirst } from '../logic/plan.js';
 import { toast } from '../state.js';
 import { confirmChange } from './change.js';
 import { importDescriptions } from './descriptions.js';
@@ -25,8 +25,8 @@ async function planSplit(ns, form) {
   const bytes = await file.arrayBuffer().catch(cause => {
     throw new Error(t('split.modified'), { cause });
   });
-  /** @type {Awaited<ReturnType<typeof api.values>>} */
-  const current = await api.values(ns).catch(api.orIfAbsent([]));
+  /** @type {{key: string}[]} */
+  const current = await api.keys(ns).catch(api.orIfAbsent([]));
   const { keys, warnings } = await api.splitFile(ns, {
     fileName: file.name,
     contentBase64: toBase64(new Uint8Array(bytes)),
@@ -36,7 +36,7 @@ async function planSplit(ns, form) {
   });
   const wanted = new Map(keys.map(({ key, value }) => [key, { value, encoding: 'utf-8' }]));
   return {
-    steps: planOf(new Map(current.map(entry => [entry.key, entry])), wanted),
+    steps: changedFirst(await api.planChanges(ns, wanted)),
     descriptions: Object.fromEntries(keys.map(each => [each.key, each.description])),
     warnings,
   };

@@ -1,6 +1,5 @@
 // Sends a confirmed change to the endpoint that its form selects.
 import * as api from '../api.js';
-import { splitIntoReleases } from '../logic/plan.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 /** A release, the number of a rollout or gray release, or drafts. @typedef {{zxid?: string, number?: number, changes?: any[], rollout?: number, gray?: number, drafts?: any[]}} Result */
@@ -18,15 +17,15 @@ import { splitIntoReleases } from '../logic/plan.js';
  * @property {number} [rollout] the rollout that it publishes
  */
 
-/** Sends the parts that each fit in one release, and returns the last response. @param {Step[]} steps @param {(part: Step[]) => Promise<any>} send */
-export async function inParts(steps, send) {
+/** Sends one part at a time, and returns the last response. @param {Step[][]} parts @param {(part: Step[]) => Promise<any>} send */
+export async function inTurn(parts, send) {
   let result;
-  for (const part of splitIntoReleases(steps)) result = await send(part);
+  for (const part of parts) result = await send(part);
   return result;
 }
 
 /** Saves drafts, replacing exactly those that the user was shown. @return {Promise<import('../api/types.js').Result<'saveDrafts'>>} */
-export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replaced }) => inParts(steps, part => api.saveDrafts(ns, {
+export const saveDrafts = async (ns, { author, comment }, steps, { first, plan, replaced }) => inTurn(await api.partsOf(ns, steps, { author, comment, drafts: true }), part => api.saveDrafts(ns, {
   author, comment, first, plan, changes: api.toChanges(part), versions: Object.fromEntries(replaced.map(draft => [draft.key, draft.version])),
 }));
 
@@ -34,7 +33,7 @@ export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replac
 export async function publish(ns, signed, steps, { first, plan, attempt }) {
   if (plan) return { rollout: (await api.startRollout(ns, { ...plan, ...signed, changes: api.toChanges(steps) })).number };
   if (first) return { gray: (await api.startGray(ns, { ...first, ...signed, attempt, changes: api.toChanges(steps) })).number };
-  const parts = splitIntoReleases(steps);
+  const parts = await api.partsOf(ns, steps, signed);
   if (parts.length > 1) await api.preflight(ns, parts);
-  return inParts(steps, part => api.publishRelease(ns, { ...signed, changes: api.toChanges(part) }));
+  return inTurn(parts, part => api.publishRelease(ns, { ...signed, changes: api.toChanges(part) }));
 }

@@ -3,7 +3,6 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { splitIntoReleases } from '../logic/plan.js';
 
 /** @typedef {{key: string, format: string, line: number, column: number, path: string, message: string}} Finding */
 
@@ -13,7 +12,8 @@ const VALID = { findings: /** @type {Finding[]} */ ([]), enforced: false };
 
 /** Ignores other errors, which the write itself reports. */
 async function validate(ns, steps, signal) {
-  const parts = await Promise.all(splitIntoReleases(steps).map(part => api.publishRelease(ns, { changes: api.toChanges(part).map(change => ({ ...change, ifVersion: undefined })), dryRun: true }, signal)
+  const releases = await api.partsOf(ns, steps).catch(() => []);
+  const parts = await Promise.all(releases.map(part => api.publishRelease(ns, { changes: api.toChanges(part).map(change => ({ ...change, ifVersion: undefined })), dryRun: true }, signal)
     .catch(e => e.body ?? {})));
   return { findings: parts.flatMap(part => part.findings ?? part.warnings ?? []), enforced: parts.some(part => part.findings) };
 }

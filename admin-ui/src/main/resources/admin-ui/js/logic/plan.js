@@ -1,5 +1,4 @@
-// Plans the changes of an import, a promotion or a restore.
-import { toBytes } from './content.js';
+// The steps of a change, as the server has planned them or the user has edited them.
 import { isText, sameContent } from './draft.js';
 import { isShortLine } from './excerpt.js';
 import { merge } from './merge.js';
@@ -36,38 +35,8 @@ export function mergeStep({ key, before, after }, base) {
   return conflicts ? null : stepOf(key, before, { value: text, encoding: 'utf-8' });
 }
 
-/**
- * Returns one step per key, changed keys first.
- * @param {Map<string, Content & {version: number}>} present
- * @param {Map<string, Content>} wanted
- * @return {Step[]}
- */
-export function planOf(present, wanted) {
+/** Sorts changed keys before new ones. @param {Step[]} steps */
+export function changedFirst(steps) {
   const ORDER = { gone: 0, changed: 0, new: 1, same: 2 };
-  return [...wanted].map(([key, after]) => stepOf(key, present.get(key) ?? null, after)).sort((a, b) => ORDER[a.kind] - ORDER[b.kind] || (a.key < b.key ? -1 : 1));
-}
-
-/** The server's size limit for a release, including history, and its overhead per key. */
-const RELEASE_MAX = 3_000_000;
-const BYTES_OF_KEY = 1000;
-
-/**
- * Splits steps into groups that each fit in one release.
- * @param {Step[]} steps
- * @return {Step[][]}
- */
-export function splitIntoReleases(steps) {
-  /** @type {Step[][]} */
-  const all = [];
-  let bytes = 0;
-  for (const step of steps) {
-    const size = BYTES_OF_KEY + 6 * step.key.length + (step.after ? 2 * toBytes(step.after).length : 0);
-    bytes += size;
-    if (!all.length || bytes > RELEASE_MAX) {
-      all.push([]);
-      bytes = size;
-    }
-    all[all.length - 1].push(step);
-  }
-  return all;
+  return steps.toSorted((a, b) => ORDER[a.kind] - ORDER[b.kind]);
 }

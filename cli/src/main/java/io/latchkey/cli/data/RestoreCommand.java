@@ -20,6 +20,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.plan.PlanRequest.OnConflict;
 import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.backup.BackupSource;
 import io.latchkey.server.config.ConfigKey;
@@ -194,11 +195,10 @@ public final class RestoreCommand extends PrintingCommand {
             SortedMap<String, byte[]> then = read(backup, config, wanted, folder);
             api.reportEndedRollouts(output);
             ApiClient client = api.client();
-            RemoteValues live = RemoteValues.read(client, wanted);
+            ChangePlan plan = ChangePlan.request(client, wanted, then, prune, OnConflict.overwrite);
             if (prune) {
                 RemoteValues.checkReadPermission(client, wanted, false, output);
             }
-            ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
             PlanExecutor run = options.executor(client, null, out, output);
             if (run.dryRun()) {
                 plan.steps().forEach(step -> show(wanted.namespace(), step, out));
@@ -220,11 +220,7 @@ public final class RestoreCommand extends PrintingCommand {
                             wanted,
                             then.keySet().stream()
                                     .collect(Collectors.toMap(key -> key, key -> described.get(wanted.key() + key))));
-            long others = folder && !prune
-                    ? live.byKey().keySet().stream()
-                            .filter(key -> !then.containsKey(key))
-                            .count()
-                    : 0;
+            int others = folder ? plan.others().size() : 0;
             if (others > 0) {
                 output.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
                         + " and left unchanged; --prune deletes such keys");

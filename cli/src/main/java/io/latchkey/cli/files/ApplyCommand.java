@@ -13,12 +13,14 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.NamespaceList;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,13 +105,10 @@ public final class ApplyCommand extends ApiCommand {
         if (prune && !folders.keySet().stream().allMatch(this::isOwned)) {
             new DirectoryLevelCheck(client, from, given).requireParentOfNamespaces(folders.keySet());
         }
-        for (JsonNode one : owned.isEmpty()
-                ? List.<JsonNode>of()
-                : client.get("/namespaces").path("namespaces")) {
-            String name = one.path("name").asText();
-            if (isOwned(name)) {
-                folders.putIfAbsent(name, new TreeMap<>());
-            }
+        if (!owned.isEmpty()) {
+            client.get("/namespaces", NamespaceList.class).names().stream()
+                    .filter(this::isOwned)
+                    .forEach(name -> folders.putIfAbsent(name, new TreeMap<>()));
         }
         List<ChangePlan> plans = new ArrayList<>();
         for (var folder : folders.entrySet()) {
@@ -122,7 +121,7 @@ public final class ApplyCommand extends ApiCommand {
             MergedProfilesWarning.print(
                     to.namespace(),
                     values.keySet(),
-                    key -> plan.steps().stream().anyMatch(step -> step.key().equals(key)),
+                    plan.steps().stream().map(ChangePlan.Step::key).collect(Collectors.toSet())::contains,
                     this::printNote);
             plans.add(plan);
         }

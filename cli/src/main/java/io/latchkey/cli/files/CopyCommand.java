@@ -14,6 +14,8 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.plan.PlanRequest.OnConflict;
+import io.latchkey.server.api.plan.PlanStep;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -86,20 +88,19 @@ public final class CopyCommand extends KeyCommand {
             throw new CliException(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
         }
         ApiClient client = other.client(api());
-        RemoteValues live = RemoteValues.read(client, target);
+        SortedMap<String, byte[]> wanted = wanted(values.bytes());
+        ChangePlan plan = ChangePlan.request(client, target, wanted, prune, OnConflict.overwrite);
         if (prune) {
-            List<String> missing = live.byKey().keySet().stream()
-                    .filter(key -> !values.byKey().containsKey(key))
+            List<String> missing = plan.keys(PlanStep.Kind.DELETE).stream()
+                    .map(key -> key.substring(target.key().length()))
                     .toList();
             RemoteValues.requirePrunable(client(), ImportCommand.folder(from), missing);
             RemoteValues.checkReadPermission(client, target, false, this::printNote);
         }
-        SortedMap<String, byte[]> wanted = wanted(values.bytes());
         Map<String, String> texts = new TreeMap<>(new KeyDescriptions(client(), ImportCommand.folder(from)).read());
         texts.keySet().retainAll(wanted.keySet());
         DescriptionImport descriptions =
                 new DescriptionImport(client, true, options.isDryRun(), humanOutput(), this::printNote);
-        ChangePlan plan = ChangePlan.of(target, wanted, live, prune);
         if (draft && options.isDryRun()) {
             DraftBatch.unsaved(client, plan); // Reports conflicting drafts.
         } else if (draft) {

@@ -1,11 +1,11 @@
 package io.latchkey.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.KeyList;
+import io.latchkey.server.api.config.NamespaceList;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +35,7 @@ record DirectoryLevelCheck(ApiClient client, Path directory, InputFiles given) {
     }
 
     private List<String> namespaces() throws InterruptedException {
-        return Table.texts(client.get("/namespaces").path("namespaces"), "name");
+        return client.get("/namespaces", NamespaceList.class).names();
     }
 
     /** @throws CliException if the directory resembles an existing namespace */
@@ -70,18 +70,13 @@ record DirectoryLevelCheck(ApiClient client, Path directory, InputFiles given) {
                 .map(KeyPathMapper::key)
                 .collect(Collectors.toSet());
         String path = new KeyName(namespace, "").namespaceApiPath() + "/keys?limit=" + KEYS_PER_PAGE;
-        String after = "";
-        boolean more = !candidates.isEmpty();
         try {
-            while (more) {
-                JsonNode page = client.get(path + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
-                for (String key : Table.texts(page.path("keys"), "key")) {
-                    if (candidates.contains(key)) {
-                        return "both contain " + key;
-                    }
+            for (KeyList.Key each : candidates.isEmpty()
+                    ? List.<KeyList.Key>of()
+                    : client.getAll(path, KeyList.class).keys()) {
+                if (candidates.contains(each.key())) {
+                    return "both contain " + each.key();
                 }
-                after = page.path("next").asText("");
-                more = !after.isEmpty();
             }
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) { // The namespace was deleted concurrently.

@@ -1,6 +1,5 @@
 package io.latchkey.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.migration.ApolloArchive;
 import io.latchkey.cli.migration.NacosExport;
@@ -10,6 +9,8 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.NamespaceFormats;
+import io.latchkey.server.api.config.NamespaceList;
 import io.latchkey.server.config.split.FileFormat;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -244,11 +246,9 @@ public final class ExportCommand extends ClientCommand {
     private record CompatExport(ApiClient client, KeyName from, Consumer<String> output) {
         SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
             Map<String, String> formats = new TreeMap<>();
-            client.get(from.namespaceApiPath() + "/formats")
-                    .path("keys")
-                    .properties()
-                    .forEach(key -> formats.put(
-                            key.getKey(), key.getValue().path("format").asText("any")));
+            client.get(from.namespaceApiPath() + "/formats", NamespaceFormats.class)
+                    .declarations()
+                    .forEach((key, declared) -> formats.put(key, Objects.requireNonNullElse(declared.format(), "any")));
             return NacosExport.write(RemoteValues.read(client, from, at).bytes(), formats, output);
         }
 
@@ -258,8 +258,8 @@ public final class ExportCommand extends ClientCommand {
             if (!as.name().isEmpty()) {
                 found.put(as.name(), items(base, as.name()));
             } else {
-                for (JsonNode one : client.get("/namespaces").path("namespaces")) {
-                    String name = one.path("name").asText();
+                for (String name :
+                        client.get("/namespaces", NamespaceList.class).names()) {
                     if (name.startsWith(base + "+")) {
                         found.put(name.substring(base.length() + 1), items(name, name.substring(base.length() + 1)));
                     }

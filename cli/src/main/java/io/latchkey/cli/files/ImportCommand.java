@@ -8,7 +8,6 @@ import io.latchkey.cli.config.publish.ChangePlan;
 import io.latchkey.cli.config.publish.PlanExecutor;
 import io.latchkey.cli.config.publish.PlanOptions;
 import io.latchkey.cli.config.publish.RolloutOptions;
-import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.migration.ApolloExport;
 import io.latchkey.cli.migration.ApolloNamespace;
 import io.latchkey.cli.migration.ApolloNamespaceFilter;
@@ -23,10 +22,13 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.NamespaceFormats;
+import io.latchkey.server.api.config.NamespaceFormats.Declaration;
+import io.latchkey.server.api.plan.PlanRequest.OnConflict;
+import io.latchkey.server.api.plan.PlanStep;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,15 +56,6 @@ import picocli.CommandLine.Parameters;
             "  latchkey import zookeeper /var/lib/zookeeper"
         })
 public final class ImportCommand extends ApiCommand {
-    /** The action for keys that already have a different value. */
-    enum OnConflict {
-        /** Keep the existing value. */
-        skip,
-        overwrite,
-        /** Change nothing. */
-        abort
-    }
-
     /** The source format of the files. */
     enum SourceFormat {
         /** Detect the format. */
@@ -188,23 +181,18 @@ public final class ImportCommand extends ApiCommand {
 
     private CommandResult publish(List<ImportBatch> incoming) throws InterruptedException {
         ApiClient client = client();
-        List<RemoteValues> before = new ArrayList<>();
         List<ChangePlan> plans = new ArrayList<>();
         for (ImportBatch one : incoming) {
-            RemoteValues live = RemoteValues.read(client, one.to());
+            ChangePlan plan = ChangePlan.request(client, one.to(), one.values(), false, onConflict);
             if (origin == SourceFormat.spring) {
-                SpringImportOptions.checkStrayFiles(one, live, onConflict == OnConflict.abort, this::printNote);
+                SpringImportOptions.checkStrayFiles(
+                        one, plan.existing(), onConflict == OnConflict.abort, this::printNote);
             } else if (origin == SourceFormat.apollo && onConflict != OnConflict.skip) {
-                rejectOverridingKeys(one, live);
+                rejectOverridingKeys(one, plan.existing());
             }
-            before.add(live);
-            plans.add(ChangePlan.of(one.to(), one.values(), live, false));
+            plans.add(plan);
         }
-        if (onConflict == OnConflict.abort) {
-            rejectConflicts(plans);
-        } else if (onConflict == OnConflict.skip) {
-            plans.replaceAll(ChangePlan::keepingConflicts);
-        }
+        rejectConflicts(plans);
         DescriptionImport descriptions = new DescriptionImport(
                 client, onConflict == OnConflict.overwrite, options.isDryRun(), humanOutput(), this::printNote);
         if (draft && !options.isDryRun()) {
@@ -223,7 +211,7 @@ public final class ImportCommand extends ApiCommand {
         for (int i = 0; i < imported; i++) {
             ImportBatch one = incoming.get(i);
             exitCode = Math.max(exitCode, storeMetadata(client, one, descriptions));
-            printSummary(one, before.get(i), done.get(i));
+            printSummary(one, plans.get(i).others().size(), done.get(i));
         }
         return run.awaitDelivery(rollouts.delivery(), new CommandResult(done, List.of()).with(exitCode), this::print);
     }
@@ -292,8 +280,8 @@ public final class ImportCommand extends ApiCommand {
         return choice.toImportBatches(chosen, keepOrder);
     }
 
-    private static void rejectOverridingKeys(ImportBatch batch, RemoteValues live) {
-        List<String> keys = ApolloNamespace.overridingKeys(batch, live.byKey().keySet());
+    private static void rejectOverridingKeys(ImportBatch batch, Set<String> existing) {
+        List<String> keys = ApolloNamespace.overridingKeys(batch, existing);
         if (!keys.isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT,
@@ -305,8 +293,8 @@ public final class ImportCommand extends ApiCommand {
 
     private static void rejectConflicts(List<ChangePlan> plans) {
         List<String> conflicts = plans.stream()
-                .flatMap(plan -> plan.of(ChangePlan.StepType.CHANGE).stream()
-                        .map(step -> (plans.size() > 1 ? plan.to().namespace() + "/" : "") + step.key()))
+                .flatMap(plan -> plan.keys(PlanStep.Kind.CONFLICT).stream()
+                        .map(key -> (plans.size() > 1 ? plan.to().namespace() + "/" : "") + key))
                 .toList();
         if (!conflicts.isEmpty()) {
             throw new CliException(
@@ -319,20 +307,18 @@ public final class ImportCommand extends ApiCommand {
     }
 
     /** Reports the number of items read and of resulting keys, and why they differ. */
-    private void printSummary(ImportBatch one, RemoteValues before, JsonNode done) {
-        Set<String> keys = new HashSet<>(before.byKey().keySet());
-        keys.addAll(one.values().keySet());
-        ((ObjectNode) done).put("items", one.items()).put("keys", keys.size());
+    private void printSummary(ImportBatch one, int others, JsonNode done) {
+        int keys = one.values().size() + others;
+        ((ObjectNode) done).put("items", one.items()).put("keys", keys);
         if (asJson()) {
             return;
         }
-        int others = keys.size() - one.values().size();
         List<String> remarks = new ArrayList<>(one.remarks());
         if (others > 0) {
             remarks.add(others + (others == 1 ? " existing key is" : " existing keys are") + " not part of the import");
         }
         out().println(one.items() + (one.items() == 1 ? " item" : " items") + " read, " + one.to()
-                + (options.isDryRun() ? " would have " : " has ") + keys.size() + (keys.size() == 1 ? " key" : " keys")
+                + (options.isDryRun() ? " would have " : " has ") + keys + (keys == 1 ? " key" : " keys")
                 + (remarks.isEmpty() ? "" : ": " + String.join("; ", remarks)));
     }
 
@@ -355,10 +341,15 @@ public final class ImportCommand extends ApiCommand {
             throws InterruptedException {
         String path = namespace.namespaceApiPath() + "/formats";
         try {
-            ObjectNode settings = client.get(path).deepCopy();
-            ObjectNode keys = settings.withObjectProperty("keys");
-            formats.forEach((key, format) -> keys.withObjectProperty(key).put("format", format));
-            client.sendJson("PUT", path, settings);
+            NamespaceFormats settings = client.get(path, NamespaceFormats.class);
+            Map<String, Declaration> keys = settings.declarations();
+            formats.forEach((key, format) ->
+                    keys.compute(key, (_, old) -> new Declaration(format, old == null ? null : old.schema())));
+            client.send(
+                    "PUT",
+                    path,
+                    new NamespaceFormats(settings.version(), settings.check(), keys),
+                    NamespaceFormats.class);
         } catch (CliException e) {
             printNote(
                     "WARNING: imported the values, but cannot set the formats of " + formats.size() + " keys, such as '"

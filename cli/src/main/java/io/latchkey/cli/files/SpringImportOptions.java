@@ -1,7 +1,6 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.config.value.ForceOption;
-import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.migration.ImportBatch;
 import io.latchkey.cli.migration.SpringRepository;
 import io.latchkey.cli.support.CliException;
@@ -9,6 +8,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
@@ -43,8 +43,8 @@ final class SpringImportOptions {
     }
 
     /** Reports files that remain from an earlier import, such as a {@code shop-test.yml} in {@code shop}. */
-    static void checkStrayFiles(ImportBatch batch, RemoteValues live, boolean abort, Consumer<String> notes) {
-        List<String> stray = SpringRepository.strayFiles(batch, live.byKey().keySet());
+    static void checkStrayFiles(ImportBatch batch, Set<String> existing, boolean abort, Consumer<String> notes) {
+        List<String> stray = SpringRepository.strayFiles(batch, existing);
         if (stray.isEmpty()) {
             return;
         }

@@ -22,8 +22,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -114,6 +116,19 @@ class ImportExportTest {
     }
 
     @Test
+    void plan_of_more_than_one_request_is_published_as_one_release_if_its_changes_fit() throws Exception {
+        Map<String, String> values = new TreeMap<>(Map.of("a", "1", "stale", "1", "z", "1"));
+        List.of("m1", "m2", "m3").forEach(key -> values.put(key, "\u0001".repeat(700_000)));
+        server.runOk("import", "wide", files("wide-1", values).toString());
+        values.remove("stale");
+        values.putAll(Map.of("a", "2", "z", "2"));
+        server.runOk("import", "wide-source", files("wide-2", values).toString());
+
+        assertThat(server.runOk("copy", "wide-source", "wide", "--prune"))
+                .contains("3 unchanged", "wide release 3, 3 keys changed");
+    }
+
+    @Test
     void namespace_whose_history_is_evicted_between_pages_is_not_taken_for_absent() throws Exception {
         server.runOk("put", "busy/a", "1");
         server.runOk("put", "busy/z", "1");
@@ -132,17 +147,16 @@ class ImportExportTest {
         HttpServer relay = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         relay.createContext("/", exchange -> {
             String path = exchange.getRequestURI().toString();
-            if (path.contains("after=")) {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            if (path.contains("after=") || new String(body, UTF_8).contains("\"after\"")) {
                 betweenPages.run();
             }
             try (exchange) {
-                HttpRequest request = HttpRequest.newBuilder(
-                                URI.create(server.api() + path + (path.contains("/values?") ? "&limit=1" : "")))
+                HttpRequest request = HttpRequest.newBuilder(URI.create(server.api()
+                                + path
+                                + (path.contains("/values?") ? "&limit=1" : path.endsWith("/plan") ? "?limit=1" : "")))
                         .header("Content-Type", "application/json")
-                        .method(
-                                exchange.getRequestMethod(),
-                                BodyPublishers.ofByteArray(
-                                        exchange.getRequestBody().readAllBytes()))
+                        .method(exchange.getRequestMethod(), BodyPublishers.ofByteArray(body))
                         .build();
                 HttpResponse<byte[]> response =
                         http.sendAsync(request, BodyHandlers.ofByteArray()).join();

@@ -30,6 +30,7 @@ import io.latchkey.server.http.config.DraftRoutes;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.config.GrayRoutes;
 import io.latchkey.server.http.config.InstanceRoutes;
+import io.latchkey.server.http.config.PlanRoutes;
 import io.latchkey.server.http.config.PointInTimeRoutes;
 import io.latchkey.server.http.config.PreflightRoutes;
 import io.latchkey.server.http.config.PropertyChangeRoutes;
@@ -159,6 +160,7 @@ final class ApiRouter {
         endpoints.addAll(new AttentionRoutes(loop, new RolloutAttention(loop, rollouts)::list).endpoints());
         endpoints.addAll(new InstanceRoutes(loop).endpoints());
         endpoints.addAll(new ReleaseRoutes(loop, new RolloutDrafts(loop)).endpoints());
+        endpoints.addAll(new PlanRoutes(loop).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
         endpoints.addAll(new PropertyChangeRoutes(loop, previews).endpoints());
         endpoints.addAll(new SplitRoutes(loop, previews).endpoints());

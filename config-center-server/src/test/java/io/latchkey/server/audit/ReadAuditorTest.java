@@ -87,6 +87,10 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
         get("/api/v1/namespaces/orders/values", rita);
         assertThat(reads("sam")).containsExactly("HTTP API config:orders/pool.max refused");
         assertThat(reads("rita")).hasSize(2).startsWith("HTTP API config:orders done");
+
+        String paula = createUserWithRules("paula", "read orders/");
+        call(HttpMethod.POST, "/api/v1/namespaces/orders/plan", "{\"prefix\": \"\"}", "Authorization", paula);
+        assertThat(reads("paula")).containsExactly("HTTP API config:orders done");
     }
 
     @Test

@@ -32,6 +32,8 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
             POST   /api/v1/namespaces/{namespace}/property-changes     changes nothing
             POST   /api/v1/namespaces/{namespace}/delivery             changes nothing
+            POST   /api/v1/namespaces/{namespace}/plan                 changes nothing
+            POST   /api/v1/namespaces/{namespace}/plan/parts           changes nothing
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
             POST   /api/v1/namespaces/{namespace}/values               changes nothing
             POST   /api/v1/namespaces/{namespace}/split                changes nothing

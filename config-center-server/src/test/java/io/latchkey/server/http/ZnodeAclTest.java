@@ -133,6 +133,17 @@ class ZnodeAclTest extends AuthenticatedServerTestBase {
         for (String path : reads) {
             assertThat(get(path).body()).as(path).doesNotContain(SECRET, "base64");
         }
+        for (String plan : List.of(
+                "{'prefix': '', 'prune': true}",
+                "{'changes': [{'key': 'pin', 'value': '" + SECRET + "'}]}",
+                "{'at': '1'}",
+                "{'undo': [2, 1]}")) {
+            assertThat(send(HttpMethod.POST, "namespaces/bank/plan", plan.replace('\'', '"'))
+                            .body())
+                    .as(plan)
+                    .contains("steps")
+                    .doesNotContain(SECRET, "UNCHANGED", "\"key\":\"pin\",\"kind\":\"DELETE");
+        }
         assertThat(get("namespaces/bank/keys").body()).contains("open").doesNotContain("pin");
         assertThat(get("namespaces/bank/values").body()).contains("public", "\"allReadable\":false");
         for (HttpResponse<String> write : List.of(

@@ -58,10 +58,6 @@ public final class ListGrayCommand extends ApiCommand {
                 + (more > 0 ? " and " + more + " more" : "") + " for " + audience(gray.audience()) + ")";
     }
 
-    public static String describe(JsonNode gray) {
-        return describe(Json.bind(gray, GrayOverview.class));
-    }
-
     /** Summarizes the audience. */
     public static String audience(Audience rules) {
         List<String> parts = new ArrayList<>();

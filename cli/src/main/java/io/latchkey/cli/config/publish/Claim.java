@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String failure) {
     /** Keeps the request small. The server also widens a claim on many keys to the whole namespace. */
-    private static final int LISTED_BYTES_MAX = 32_000;
+    private static final int LISTED_CHARACTERS_MAX = 32_000;
 
     boolean covers(String key) {
         return keys == null || keys.contains(key);
@@ -59,11 +59,8 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
     }
 
     private JsonNode send(ApiClient client, ObjectNode body) throws InterruptedException {
-        if (keys != null) {
+        if (keys != null && keys.stream().mapToLong(key -> key.length() + 3L).sum() <= LISTED_CHARACTERS_MAX) {
             keys.forEach(body.putArray("keys")::add);
-        }
-        if (ReleaseParts.utf8Length(body) > LISTED_BYTES_MAX) {
-            body.remove("keys");
         }
         return client.sendJson("POST", namespace.namespaceApiPath() + "/claims", body);
     }

@@ -1,8 +1,8 @@
 package io.latchkey.cli.config.publish;
 
-import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.plan.PlanRequest.OnConflict;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +22,9 @@ public record Declaration(Claim claim, @Nullable Rollout active) {
         while (true) {
             // In the opposite order, a rollout that completes between the reads would appear in neither.
             Rollout active = Rollout.inProgress(client, to);
-            RemoteValues live = RemoteValues.readConsistently(client, to);
+            ChangePlan plan = ChangePlan.request(client, to, wanted, prune, OnConflict.overwrite);
             if (active == null || active.reload(client).isActive()) {
-                return ChangePlan.of(to, wanted, live, prune).declaring(new Declaration(claim, active));
+                return plan.declaring(new Declaration(claim, active));
             }
         }
     }

@@ -11,10 +11,14 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.DeletedKeyList;
+import io.latchkey.server.api.config.PreflightRequest;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,12 +31,15 @@ import org.jspecify.annotations.Nullable;
  * release has been checked. Plans contain only what still differs, so rerunning an interrupted command resumes it.
  */
 public final class PlanExecutor {
+    private static final int PREFLIGHT_BYTES_MAX = 3_900_000;
+
     private final Publisher publisher;
     private final boolean dryRun;
     private final boolean allowIrreversible;
     private final @Nullable RolloutOptions rollouts;
     private final PrintWriter out;
-    private final Map<ChangePlan, PlanPreview> shown = new HashMap<>();
+    private final Map<ChangePlan, PlanPreview> shown = new IdentityHashMap<>();
+    private final Map<ChangePlan, List<List<ChangePlan.Step>>> divided = new IdentityHashMap<>();
     private final List<Executed> executed = new ArrayList<>();
 
     private record Executed(ChangePlan plan, JsonNode releases) {}
@@ -81,29 +88,39 @@ public final class PlanExecutor {
     }
 
     private PreflightReport preflight(ChangePlan plan, long reservedBytes) throws InterruptedException {
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
+        List<List<ChangePlan.Step>> parts = parts(plan);
         if (parts.isEmpty()) {
             return PreflightReport.NONE;
         }
-        ObjectNode body = publisher.by().withOverride(false).body().put("reservedBytes", reservedBytes);
-        ArrayNode releases = body.putArray("releases");
+        List<Map<String, Object>> releases = new ArrayList<>();
         for (List<ChangePlan.Step> part : parts) {
-            ObjectNode lengths = releases.addObject();
-            for (ChangePlan.Step step : part) {
-                byte[] value = step.value();
-                lengths.put(step.key(), value == null ? null : Integer.valueOf(value.length));
-            }
+            Map<String, Object> lengths = new LinkedHashMap<>();
+            part.forEach(step -> lengths.put(step.key(), step.value() instanceof byte[] value ? value.length : null));
+            releases.add(lengths);
         }
-        if (ReleaseParts.utf8Length(body) > ReleaseParts.BODY_MAX) {
+        PreflightRequest body = new PreflightRequest(
+                publisher.by().author(), publisher.by().comment(), releases, null, false, null, reservedBytes);
+        if (Json.tree(body).toString().getBytes(StandardCharsets.UTF_8).length > PREFLIGHT_BYTES_MAX) {
             return PreflightReport.irreversibleBecause(
                     plan.to().namespace() + ": limits and retention cannot be checked, because the key names exceed "
-                            + ReleaseParts.BODY_MAX + " bytes");
+                            + PREFLIGHT_BYTES_MAX + " bytes");
         }
         try {
             return PreflightReport.request(publisher.client(), plan.to(), body);
         } catch (CliException e) {
             throw inNamespace(plan, e);
         }
+    }
+
+    private List<List<ChangePlan.Step>> parts(ChangePlan plan) throws InterruptedException {
+        List<List<ChangePlan.Step>> parts = divided.get(plan);
+        if (parts == null) {
+            parts = inNamespace(
+                    plan,
+                    () -> ReleaseParts.request(publisher.client(), plan.to(), plan.changes(), publisher.by(), false));
+            divided.put(plan, parts);
+        }
+        return parts;
     }
 
     /** Executes plans whose preflight report has been enforced. */
@@ -184,10 +201,12 @@ public final class PlanExecutor {
         List<String> keys = new ArrayList<>(plan.unchanged());
         plan.changes().forEach(step -> keys.add(step.key()));
         if (plan.prunes() && !plan.createsNamespace()) {
-            JsonNode deleted = publisher.client().getAll(plan.to().namespaceApiPath() + "/deleted?limit=10000", "keys");
-            deleted.path("keys")
-                    .valueStream()
-                    .map(entry -> entry.path("key").asText())
+            publisher
+                    .client()
+                    .getAll(plan.to().namespaceApiPath() + "/deleted?limit=10000", DeletedKeyList.class)
+                    .keys()
+                    .stream()
+                    .map(deletion -> deletion.change().key())
                     .filter(key -> key.startsWith(plan.to().key()))
                     .forEach(keys::add);
         }
@@ -210,7 +229,7 @@ public final class PlanExecutor {
      */
     private Set<Obstacle> validate(PlanRoute route, boolean several) throws InterruptedException {
         ChangePlan plan = route.plan();
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
+        List<List<ChangePlan.Step>> parts = parts(plan);
         if (route.rolloutPlan() != null && parts.size() > 1) {
             throw new CliException(
                     plan.to().namespace() + ": the change is too large for one rollout; submit it in parts,"
@@ -277,7 +296,7 @@ public final class PlanExecutor {
 
     private void publish(PlanRoute route, ArrayNode numbers) throws InterruptedException {
         ChangePlan plan = route.plan();
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
+        List<List<ChangePlan.Step>> parts = parts(plan);
         if (parts.size() > 1) {
             publisher
                     .notes()

@@ -12,6 +12,7 @@ import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.cli.support.ValueOutput;
+import io.latchkey.server.api.plan.PlanStep.Kind;
 import io.latchkey.server.config.format.PropertyDiff;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,8 @@ public record PlanPreview(String namespace, List<Row> rows) {
         /** Returns the values of a key without properties, or null if they are binary or may not be read. */
         private PropertyDiff.@Nullable Change plainValues() {
             RemoteValues.Value current = step.current();
-            boolean unreadable = current == null && step.kind() != ChangePlan.StepType.ADD;
-            if (properties != null || unreadable || step.kind() == ChangePlan.StepType.KEEP) {
+            boolean unreadable = current == null && step.kind() != Kind.ADD;
+            if (properties != null || unreadable || step.kind() == Kind.KEEP) {
                 return null;
             }
             String before = ValueFormatter.text(current == null ? null : current.bytes());
@@ -90,17 +91,15 @@ public record PlanPreview(String namespace, List<Row> rows) {
     }
 
     private static ChangePlan.Step step(KeyChange change, boolean exists, RemoteValues.@Nullable Value current) {
-        ChangePlan.StepType kind = change.value() == null
-                ? ChangePlan.StepType.DELETE
-                : exists ? ChangePlan.StepType.CHANGE : ChangePlan.StepType.ADD;
-        return new ChangePlan.Step(kind, change.key(), change.value(), current);
+        Kind kind = change.value() == null ? Kind.DELETE : exists ? Kind.CHANGE : Kind.ADD;
+        return new ChangePlan.Step(kind, change.key(), change.value(), current, null);
     }
 
     private static Row row(PropertyPreview properties, ChangePlan.Step step) throws InterruptedException {
         RemoteValues.Value current = step.current();
         return new Row(
                 step,
-                step.kind() == ChangePlan.StepType.KEEP
+                step.kind() == Kind.KEEP
                         ? null
                         : properties.changes(step.key(), current == null ? null : current.bytes(), step.value()));
     }
@@ -114,10 +113,10 @@ public record PlanPreview(String namespace, List<Row> rows) {
         List<String> lines = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         for (Row row : rows) {
-            if (row.step().kind() == ChangePlan.StepType.KEEP) {
+            if (row.step().kind() == Kind.KEEP) {
                 skipped.add(row.step().key());
             } else {
-                lines.addAll(lines(row, values, row.step().kind() == ChangePlan.StepType.ADD && !values.isRequested()));
+                lines.addAll(lines(row, values, row.step().kind() == Kind.ADD && !values.isRequested()));
             }
         }
         if (!skipped.isEmpty()) {
@@ -130,7 +129,7 @@ public record PlanPreview(String namespace, List<Row> rows) {
     private List<String> lines(Row row, ValueOutput values, boolean brief) {
         ChangePlan.Step step = row.step();
         List<String> lines = new ArrayList<>();
-        lines.add(step.kind().sign + " " + namespace + "/" + step.key()
+        lines.add(sign(step.kind()) + " " + namespace + "/" + step.key()
                 + (step.version() == 0 ? "" : "  (version " + step.version() + ")"));
         PropertyDiff properties = row.properties();
         lines.addAll(
@@ -142,6 +141,15 @@ public record PlanPreview(String namespace, List<Row> rows) {
             lines.add(PropertyPreview.describeValue(plain));
         }
         return lines;
+    }
+
+    private static char sign(Kind kind) {
+        return switch (kind) {
+            case ADD -> '+';
+            case CHANGE, CONFLICT -> '~';
+            case DELETE -> '-';
+            case KEEP, UNCHANGED, OTHER -> '=';
+        };
     }
 
     /** Prints the rows of documents that already exist, or that have overridden properties. */

@@ -1,16 +1,15 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.PreflightRequest;
+import io.latchkey.server.api.config.PreflightResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * What the server predicts about a bulk operation before its first write.
@@ -30,19 +29,17 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
      *
      * @throws CliException if the operation would fail
      */
-    static PreflightReport request(ApiClient client, KeyName namespace, ObjectNode body) throws InterruptedException {
-        JsonNode report = client.checkWrite(namespace.namespaceApiPath() + "/preflight", body, SIMULATION_TIME);
+    static PreflightReport request(ApiClient client, KeyName namespace, PreflightRequest body)
+            throws InterruptedException {
+        PreflightResult result = client.checkWrite(
+                namespace.namespaceApiPath() + "/preflight", body, SIMULATION_TIME, PreflightResult.class);
         return new PreflightReport(
-                report.path("releases").asInt(),
-                report.path("changed").asInt(),
-                report.path("memoryBytes").asLong(),
-                prefixed(namespace, report.path("irreversible")));
-    }
-
-    private static List<String> prefixed(KeyName namespace, JsonNode messages) {
-        return StreamSupport.stream(messages.spliterator(), false)
-                .map(message -> namespace.namespace() + ": " + message.asText())
-                .toList();
+                result.releases(),
+                result.changed(),
+                result.memoryBytes(),
+                result.irreversible().stream()
+                        .map(loss -> namespace.namespace() + ": " + loss)
+                        .toList());
     }
 
     static PreflightReport irreversibleBecause(String reason) {

@@ -14,9 +14,10 @@ import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.NoContent;
 import io.latchkey.server.api.config.NamespaceDeletionPreview;
+import io.latchkey.server.api.plan.PlanRequest.OnConflict;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,7 +123,7 @@ public final class RmCommand extends KeyCommand {
             throw usageError("--if-version cannot be combined with --recursive");
         }
         ApiClient client = client();
-        ChangePlan plan = new ChangePlan(name, deletions(name, RemoteValues.read(client, name, "")));
+        ChangePlan plan = new ChangePlan(name, deletions(client, name));
         int keys = plan.steps().size();
         String folder = name.key().isEmpty() || name.key().endsWith("/") ? name.key() : name.key() + "/";
         RemoteValues.checkReadPermission(client, new KeyName(name.namespace(), folder), false, this::printNote);
@@ -167,15 +168,15 @@ public final class RmCommand extends KeyCommand {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 
-    private List<ChangePlan.Step> deletions(KeyName name, RemoteValues live) {
-        List<ChangePlan.Step> steps = new ArrayList<>();
+    private static List<ChangePlan.Step> deletions(ApiClient client, KeyName name) throws InterruptedException {
+        ChangePlan all = ChangePlan.request(client, name, Map.of(), true, OnConflict.overwrite);
+        if (all.createsNamespace()) {
+            throw new CliException(ExitCode.NOT_FOUND, "namespace '" + name.namespace() + "' not found");
+        }
         boolean folder = name.key().isEmpty() || name.key().endsWith("/");
-        live.byKey().forEach((rest, value) -> {
-            if (folder || rest.isEmpty() || rest.startsWith("/")) {
-                steps.add(new ChangePlan.Step(ChangePlan.StepType.DELETE, name.key() + rest, null, value));
-            }
-        });
-        return steps;
+        return all.steps().stream()
+                .filter(step -> folder || (step.key() + "/").startsWith(name.key() + "/"))
+                .toList();
     }
 
     private CommandResult delete(

@@ -1,12 +1,12 @@
 package io.latchkey.cli.config.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.delivery.ListGrayCommand;
 import io.latchkey.cli.config.value.ForceOption;
+import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
@@ -16,7 +16,21 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponses;
-import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.JsonField;
+import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.config.KeyHistory;
+import io.latchkey.server.api.config.KeyRevision;
+import io.latchkey.server.api.config.KeyRollbackRequest;
+import io.latchkey.server.api.config.NamespaceInfo;
+import io.latchkey.server.api.config.NamespaceList;
+import io.latchkey.server.api.config.PreflightRequest;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.config.RestoreRequest;
+import io.latchkey.server.api.config.Signature;
+import io.latchkey.server.api.config.StoredVersion;
+import io.latchkey.server.api.config.UndoRequest;
+import io.latchkey.server.api.config.WrittenKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,7 +71,7 @@ public final class RollbackCommand extends ApiCommand {
             arity = "0..1",
             paramLabel = "VERSION",
             description = "Version of the key to restore; see 'latchkey history'. Default: the previous version.")
-    private @Nullable Long version;
+    private @Nullable Integer version;
 
     @Option(
             names = "--release",
@@ -134,59 +148,63 @@ public final class RollbackCommand extends ApiCommand {
             }
             return describe(name, report, moment, releases);
         }
-        ArrayNode responses = Json.array();
+        List<Record> responses = new ArrayList<>();
         if (withSettings) {
-            JsonNode restored =
-                    client.send("PUT", name.namespaceApiPath() + RmCommand.WITH_SETTINGS, Map.of(), new byte[0]);
+            NamespaceInfo restored =
+                    client.send("PUT", name.namespaceApiPath() + RmCommand.WITH_SETTINGS, null, NamespaceInfo.class);
             responses.add(restored);
             ForceOption.printWarnings(
-                    restored, warning -> printNote(warning + "; the gray releases were not restored"));
+                    restored.warnings(), warning -> printNote(warning + "; the gray releases were not restored"));
             humanOutput().println(name + ": restored its settings, drafts and gray releases, but no rollouts");
         }
-        ObjectNode body = signature.attribution().withOverride(override).body().put("split", true);
+        Signature by = signature.attribution().withOverride(override).signature();
+        List<RolledBack> parts = new ArrayList<>();
         if (moment != null) {
-            rollBack(client, name.namespaceApiPath() + "/restore", body.put("at", moment), responses);
+            rollBack(name.namespaceApiPath() + "/restore", new RestoreRequest(by, moment, null, true), parts);
         }
         for (int number : releases) {
             rollBack(
-                    client,
                     name.namespaceApiPath() + "/releases/" + number + "/undo",
-                    body.put("force", force),
-                    responses);
+                    new UndoRequest(by, force, Map.of(), true),
+                    parts);
         }
-        for (JsonNode gray : responses.path(responses.size() - 1).path("activeGray")) {
-            boolean ofRollout = gray.has("rollout");
-            String number = gray.path(ofRollout ? "rollout" : "number").asText();
-            if (!ofRollout || !isEnded(responses, number)) {
-                printNote("WARNING: " + (ofRollout ? "rollout " + number : ListGrayCommand.describe(gray))
-                        + " remains active; to end it: latchkey " + (ofRollout ? "rollout" : "gray") + " abort "
-                        + KeyName.shellQuote(name.namespace()) + " " + number);
-            }
+        if (!parts.isEmpty()) {
+            parts.getLast().outcome().remainder().activeGray().forEach(gray -> warnIfActive(gray, parts));
         }
+        responses.addAll(parts);
         List<JsonNode> numbers =
-                responses.valueStream().map(response -> response.path("number")).toList();
+                parts.stream().map(part -> Json.tree(part.outcome().number())).toList();
         return delivery.after(
-                new CommandResult(responses.size() == 1 ? responses.get(0) : responses, List.of()),
+                new CommandResult(responses.size() == 1 ? responses.getFirst() : responses, List.of()),
                 this::print,
                 client,
                 List.of(AwaitedChange.of(name, List.of(), numbers)));
     }
 
-    private static boolean isEnded(ArrayNode responses, String rollout) {
-        return responses
-                .valueStream()
-                .anyMatch(response ->
-                        Table.texts(response.path("endedRollouts"), "number").contains(rollout));
+    /** The response to one request of a rollback. */
+    private record RolledBack(
+            @JsonField(inline = true) ReleaseOutcome outcome,
+            @JsonField(omitEmpty = true) List<Ended> endedRollouts) {
+        private record Ended(String namespace, int number, String state) {}
+    }
+
+    /** A rollout ends asynchronously, so the server can list one that the rollback has ended. */
+    private void warnIfActive(GrayOverview gray, List<RolledBack> parts) {
+        boolean ofRollout = gray.rollout() != 0;
+        if (parts.stream()
+                .flatMap(part -> part.endedRollouts().stream())
+                .noneMatch(ended -> ended.number() == gray.rollout())) {
+            printNote("WARNING: " + (ofRollout ? "rollout " + gray.rollout() : ListGrayCommand.describe(gray))
+                    + " remains active; to end it: latchkey " + (ofRollout ? "rollout" : "gray") + " abort "
+                    + KeyName.shellQuote(gray.namespace()) + " " + (ofRollout ? gray.rollout() : gray.number()));
+        }
     }
 
     private PreflightReport preflight(ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
             throws InterruptedException {
-        ObjectNode body = signature.attribution().body();
-        if (moment != null) {
-            body.put("at", moment);
-        } else {
-            releases.forEach(body.put("force", force).putArray("undo")::add);
-        }
+        Attribution by = signature.attribution();
+        PreflightRequest body = new PreflightRequest(
+                by.author(), by.comment(), null, moment == null ? releases : null, force, moment, 0);
         try {
             return PreflightReport.request(client, name, body);
         } catch (CliException e) {
@@ -201,7 +219,7 @@ public final class RollbackCommand extends ApiCommand {
     }
 
     private static boolean exists(ApiClient client, KeyName name) throws InterruptedException {
-        return Table.texts(client.get("/namespaces").path("namespaces"), "name").contains(name.namespace());
+        return client.get("/namespaces", NamespaceList.class).names().contains(name.namespace());
     }
 
     private CommandResult describe(
@@ -213,8 +231,10 @@ public final class RollbackCommand extends ApiCommand {
                 .put("releases", report.releases());
         report.irreversible().forEach(json.putArray("irreversible")::add);
         try {
-            RollbackPreview rollback = new RollbackPreview(client(), name);
-            show(moment != null ? rollback.toMoment(moment) : rollback.undoing(releases), json);
+            ChangePlan plan = moment == null && releases.isEmpty()
+                    ? new ChangePlan(name, List.of())
+                    : ChangePlan.ofRollback(client(), name, moment, releases);
+            show(PlanPreview.of(client(), plan), json);
         } catch (CliException e) {
             // The rollback itself requires no read permission, and has passed its check.
             printNote("the affected keys are not listed: " + e.getMessage());
@@ -226,22 +246,19 @@ public final class RollbackCommand extends ApiCommand {
     }
 
     /** Repeats the request until the server reports that it is done, and prints each release immediately. */
-    private void rollBack(ApiClient client, String path, ObjectNode body, ArrayNode responses)
-            throws InterruptedException {
-        JsonNode answer;
+    private void rollBack(String path, Record body, List<RolledBack> parts) throws InterruptedException {
         do {
             try {
-                answer = client.sendJson("POST", path, body);
+                parts.add(client().send("POST", path, body, RolledBack.class));
             } catch (CliException e) {
-                throw responses.isEmpty()
+                throw parts.isEmpty() && !withSettings
                         ? e
                         : new CliException(
                                 e.exitCode(),
                                 e.getMessage() + ". The rollback is incomplete; run the command again to resume");
             }
-            responses.add(answer);
-            humanOutput().println(Publisher.outcome(answer));
-        } while (answer.path("more").asBoolean());
+            humanOutput().println(Publisher.outcome(parts.getLast().outcome()));
+        } while (parts.getLast().outcome().remainder().more());
     }
 
     private void show(PlanPreview preview, ObjectNode json) {
@@ -251,18 +268,17 @@ public final class RollbackCommand extends ApiCommand {
 
     /** Both versions come from one read, so a concurrent update causes a conflict instead of being rolled back. */
     private CommandResult previousVersion(KeyName name) throws InterruptedException {
-        JsonNode versions = client().get(name.apiPath("history")).path("revisions");
+        List<KeyRevision> versions =
+                client().get(name.apiPath("history"), KeyHistory.class).revisions();
         if (versions.size() < 2) {
             throw new CliException(ExitCode.NOT_FOUND, name + " has no previous version");
         }
-        JsonNode newest = versions.get(0);
-        long current = newest.path("kind").asText().equals("DELETE")
-                ? 0
-                : newest.path("version").asLong();
-        return key(versions.get(1).path("version").asLong(), Objects.requireNonNullElse(condition.expected(), current));
+        KeyRevision newest = versions.getFirst();
+        long current = newest.kind().equals("DELETE") ? 0 : newest.version();
+        return key(versions.get(1).version(), Objects.requireNonNullElse(condition.expected(), current));
     }
 
-    private CommandResult key(long version, @Nullable Long expected) throws InterruptedException {
+    private CommandResult key(int version, @Nullable Long expected) throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version < 1) {
             throw new CliException(
@@ -274,21 +290,36 @@ public final class RollbackCommand extends ApiCommand {
                         ExitCode.CONFLICT, name + " is not at version " + expected + "; see latchkey history " + name);
             }
             ObjectNode json = ApiClient.object().put("namespace", name.namespace());
-            show(new RollbackPreview(client(), name).toVersion(version), json);
+            show(preview(name, version), json);
             return new CommandResult(json, name + ": dry run; the rollback would restore version " + version);
         }
-        JsonNode answer = client().sendJson(
+        WrittenKey answer = client().send(
                         "POST",
                         name.apiPath("rollback"),
                         VersionOption.conditions(expected != null ? expected : currentVersion(name)),
-                        signature.attribution().body().put("version", version));
+                        new KeyRollbackRequest(version, signature.attribution().signature()),
+                        WrittenKey.class);
         return delivery.after(
                 new CommandResult(
                         answer,
-                        name + " version " + answer.path("version").asText() + ", restored from version " + version),
+                        name + " version " + answer.change().revision().version() + ", restored from version "
+                                + version),
                 this::print,
                 client(),
-                List.of(AwaitedChange.ofResponse(name, List.of(name.key()), answer)));
+                List.of(AwaitedChange.ofResponse(name, List.of(name.key()), Json.tree(answer))));
+    }
+
+    private PlanPreview preview(KeyName name, int version) throws InterruptedException {
+        byte[] value = client().get(name.apiPath("history") + "?version=" + version, StoredVersion.class)
+                .content()
+                .bytes();
+        if (value == null) {
+            throw new CliException(
+                    ExitCode.CONFLICT,
+                    "version " + version + " of " + name
+                            + " is a deletion and has no value; choose another version, or delete the key");
+        }
+        return PlanPreview.read(client(), name, List.of(new KeyChange(name.key(), value, null)));
     }
 
     /**

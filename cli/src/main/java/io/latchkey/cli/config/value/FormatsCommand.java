@@ -1,20 +1,24 @@
 package io.latchkey.cli.config.value;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.NamespaceFormats;
+import io.latchkey.server.api.config.NamespaceFormats.Declaration;
 import io.latchkey.server.common.NotTextException;
 import io.latchkey.server.common.TextFile;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,9 +39,6 @@ import picocli.CommandLine.Parameters;
             "  latchkey formats orders old.json --remove"
         })
 public final class FormatsCommand extends KeyCommand {
-    private static final String FORMAT = "format";
-    private static final String SCHEMA = "schema";
-
     @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
     private String namespace = "";
 
@@ -80,50 +81,41 @@ public final class FormatsCommand extends KeyCommand {
             throw usageError("--remove cannot be combined with --format or --schema");
         }
         String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/formats";
-        JsonNode settings = client().get(path);
-        ObjectNode wanted = settings.deepCopy();
-        if (check != null) {
-            wanted.put("check", check);
-        }
+        NamespaceFormats settings = client().get(path, NamespaceFormats.class);
+        Map<String, Declaration> keys = settings.declarations();
         if (key != null) {
-            change(wanted.withObjectProperty("keys"), key);
+            keys.compute(key, (_, old) -> remove ? null : changed(old == null ? new Declaration(null, null) : old));
         }
+        NamespaceFormats wanted =
+                new NamespaceFormats(settings.version(), check == null ? settings.check() : check, keys);
         if (!wanted.equals(settings)) {
-            settings = client().sendJson("PUT", path, wanted);
+            settings = client().send("PUT", path, wanted, NamespaceFormats.class);
         }
-        List<String> lines =
-                new ArrayList<>(List.of("check: " + settings.path("check").asText()));
+        List<String> lines = new ArrayList<>(List.of("check: " + settings.check()));
         Table table = new Table("KEY", "FORMAT", "SCHEMA");
-        settings.path("keys")
-                .properties()
-                .forEach(one -> table.row(
-                        one.getKey(),
-                        one.getValue().path(FORMAT).asText(),
-                        one.getValue().has(SCHEMA) ? "yes" : ""));
-        if (!settings.path("keys").isEmpty()) {
+        settings.declarations()
+                .forEach((name, declared) -> table.row(
+                        name,
+                        Objects.requireNonNullElse(declared.format(), ""),
+                        declared.schema() == null ? "" : "yes"));
+        if (!settings.declarations().isEmpty()) {
             lines.addAll(table.lines());
         }
         return new CommandResult(settings, lines);
     }
 
-    private void change(ObjectNode keys, String name) {
-        if (remove) {
-            keys.remove(name);
-            return;
-        }
-        ObjectNode one = keys.withObjectProperty(name);
-        if (format != null) {
-            one.put(FORMAT, format);
-        }
-        if (schema != null) {
-            one.set(SCHEMA, read(schema));
-        }
+    private Declaration changed(Declaration old) {
+        return new Declaration(format == null ? old.format() : format, schema == null ? old.schema() : read(schema));
     }
 
-    private static JsonNode read(Path file) {
+    private static Map<String, Object> read(Path file) {
         byte[] text = PlannedChange.read(null, file, InputStream.nullInputStream());
         try {
-            return Json.mapper().readTree(TextFile.decode(text));
+            JsonNode json = Json.mapper().readTree(TextFile.decode(text));
+            if (!json.isObject()) {
+                throw new CliException("the schema in " + file + " must be a JSON object");
+            }
+            return Json.mapper().convertValue(json, new TypeReference<>() {});
         } catch (NotTextException e) {
             throw new CliException("cannot read " + file + ": " + e.getMessage());
         } catch (JsonProcessingException e) {

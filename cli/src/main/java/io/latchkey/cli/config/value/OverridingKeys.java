@@ -1,12 +1,11 @@
 package io.latchkey.cli.config.value;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.config.KeyList;
 import io.latchkey.server.config.format.PropertyDiff;
 import io.latchkey.server.config.split.PropertyOverrides;
 import java.util.HashMap;
@@ -66,8 +65,9 @@ final class OverridingKeys {
     /** The server lists only the keys that the user may read. */
     private void listKeys() throws InterruptedException {
         try {
-            JsonNode all = client.getAll(namespace.namespaceApiPath() + "/keys?limit=" + PAGE_KEYS, "keys");
-            keys.addAll(Table.texts(all.path("keys"), "key"));
+            client.getAll(namespace.namespaceApiPath() + "/keys?limit=" + PAGE_KEYS, KeyList.class)
+                    .keys()
+                    .forEach(each -> keys.add(each.key()));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
                 throw e;

@@ -5,6 +5,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.NamespaceFormats;
 import io.latchkey.server.config.format.CheckLevel;
 import io.latchkey.server.config.format.PropertyDiff;
 import io.latchkey.server.config.format.PropertyParser;
@@ -77,14 +78,12 @@ public final class PropertyPreview {
         if (formats == null) {
             Map<String, ValueFormat> declared = new HashMap<>();
             try {
-                client.get(namespace.namespaceApiPath() + "/formats")
-                        .path("keys")
-                        .properties()
-                        .forEach(rule -> {
-                            ValueFormat format = ValueFormat.fromName(
-                                    rule.getValue().path("format").asText());
-                            if (format != null) {
-                                declared.put(rule.getKey(), format);
+                client.get(namespace.namespaceApiPath() + "/formats", NamespaceFormats.class)
+                        .declarations()
+                        .forEach((pattern, rule) -> {
+                            if (rule.format() instanceof String name
+                                    && ValueFormat.fromName(name) instanceof ValueFormat format) {
+                                declared.put(pattern, format);
                             }
                         });
             } catch (CliException e) {

@@ -6,9 +6,13 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.KeyEntry;
+import io.latchkey.server.api.config.KeyRevision;
+import io.latchkey.server.api.config.KeyValues;
 import io.latchkey.server.config.ConfigKey;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,7 +29,15 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
 
     /** @param zxid the transaction that wrote this version */
     public record Value(byte[] bytes, int version, long zxid) {
-        /** Decodes a key or a change in a response. */
+        public static Value of(KeyEntry entry) {
+            KeyRevision revision = entry.change().revision();
+            return new Value(
+                    Objects.requireNonNull(entry.content().bytes()),
+                    revision.version(),
+                    Long.parseLong(revision.zxid()));
+        }
+
+        /** Decodes a change in a response. */
         public static Value of(JsonNode entry) {
             return new Value(
                     ValueFormatter.bytes(entry),
@@ -74,21 +86,23 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         String after = "";
         do {
             String path = from.namespaceApiPath() + query + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after));
-            JsonNode page = consistent && !zxid.isEmpty() ? pageAt(client, path, zxid) : client.get(path);
-            for (JsonNode entry : page.path("entries")) {
-                String key = entry.path("key").asText().substring(from.key().length());
-                values.put(key, Value.of(entry));
+            String pinned = path + "&at=" + zxid;
+            KeyValues page = consistent && !zxid.isEmpty()
+                    ? laterPage(() -> client.get(pinned, KeyValues.class))
+                    : client.get(path, KeyValues.class);
+            for (KeyEntry entry : page.entries()) {
+                values.put(entry.change().key().substring(from.key().length()), Value.of(entry));
             }
-            zxid = zxid.isEmpty() ? page.path("zxid").asText() : zxid;
-            after = page.path("next").asText("");
+            zxid = zxid.isEmpty() ? page.zxid() : zxid;
+            after = Objects.requireNonNullElse(page.next(), "");
         } while (!after.isEmpty());
         return new RemoteValues(values, zxid);
     }
 
     /** The history may no longer cover the first page's transaction, which does not mean that the namespace is absent. */
-    private static JsonNode pageAt(ApiClient client, String path, String zxid) throws InterruptedException {
+    public static <T> T laterPage(ApiClient.Query<T> query) throws InterruptedException {
         try {
-            return client.get(path + "&at=" + zxid);
+            return query.send();
         } catch (CliException e) {
             throw e.exitCode() != ExitCode.NOT_FOUND
                     ? e
@@ -110,7 +124,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         for (String key : keys) {
             try {
                 if (new ConfigKey(from.namespace(), from.key() + key).validationError() == null) {
-                    client.get(new KeyName(from.namespace(), from.key() + key).apiPath("keys"));
+                    client.get(new KeyName(from.namespace(), from.key() + key).apiPath("keys"), KeyEntry.class);
                 }
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND) {
@@ -162,7 +176,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
     /** Returns null if the key does not exist. */
     public static @Nullable Value readKey(ApiClient client, KeyName key) throws InterruptedException {
         try {
-            return Value.of(client.get(key.apiPath("keys")));
+            return Value.of(client.get(key.apiPath("keys"), KeyEntry.class));
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return null;

@@ -1,6 +1,8 @@
 package io.latchkey.server.api.config;
 
 import io.latchkey.server.api.JsonField;
+import java.util.Base64;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +28,14 @@ public record WantedChange(
     /** @param bytes null to delete the key */
     public static WantedChange of(String key, byte @Nullable [] bytes, @Nullable Long ifVersion) {
         EncodedValue encoded = EncodedValue.of(bytes);
-        return encoded.isBinary()
-                ? new WantedChange(key, null, encoded.value(), false, ifVersion)
-                : new WantedChange(key, encoded.value(), null, bytes == null, ifVersion);
+        // JSON expands a control character to six bytes, so that a release within its limit could exceed that of a
+        // request.
+        boolean isCompact = !encoded.isBinary()
+                && Objects.requireNonNullElse(encoded.value(), "")
+                        .chars()
+                        .noneMatch(c -> c < ' ' && c != '\t' && c != '\n' && c != '\r');
+        return isCompact
+                ? new WantedChange(key, encoded.value(), null, bytes == null, ifVersion)
+                : new WantedChange(key, null, Base64.getEncoder().encodeToString(bytes), false, ifVersion);
     }
 }

@@ -89,8 +89,17 @@ public final class ReleaseStore {
 
     /** Returns whether the transaction created a release that is still retained. */
     public boolean hasReleaseAt(long zxid) {
-        ZNode release = node(latest(each -> each.czxid() <= zxid));
-        return release != null && release.czxid() == zxid;
+        return numberAt(zxid) != 0;
+    }
+
+    /** Returns the release that the transaction created, or null if none is retained. */
+    public @Nullable Release createdBy(long zxid) {
+        return get(numberAt(zxid));
+    }
+
+    private int numberAt(long zxid) {
+        int number = latest(each -> each.czxid() <= zxid);
+        return node(number) instanceof ZNode release && release.czxid() == zxid ? number : 0;
     }
 
     /** Returns the latest release at or before the time, or 0 if none is retained. */

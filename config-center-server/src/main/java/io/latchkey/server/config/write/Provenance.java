@@ -39,7 +39,7 @@ public record Provenance(
     }
 
     /** Returns the size of the author and comment, which each revision repeats. */
-    int noteBytes() {
+    public int noteBytes() {
         return (note.author() + note.comment()).getBytes(StandardCharsets.UTF_8).length;
     }
 

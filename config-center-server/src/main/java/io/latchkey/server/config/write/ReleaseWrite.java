@@ -43,7 +43,11 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     /** The share of one edit in {@link #BYTES_MAX}. */
     static long bytes(KeyWrite edit, int noteBytes) {
         byte[] value = edit.value();
-        return BYTES_OF_KEY + 2L * noteBytes + 6L * edit.key().key().length() + (value == null ? 0 : 2L * value.length);
+        return bytes(edit.key().key(), value == null ? 0 : value.length, noteBytes);
+    }
+
+    static long bytes(String key, int valueBytes, int noteBytes) {
+        return BYTES_OF_KEY + 2L * noteBytes + 6L * key.length() + 2L * valueBytes;
     }
 
     /** Plans the edits as one release. */
@@ -163,7 +167,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             for (Release.Item item : undone.items()) {
                 ConfigKey key = new ConfigKey(namespace, item.key());
                 int version = config.version(key);
-                KeyWrite edit = edit(config, key, before(config, undone, key, item));
+                ConfigKeyEntry before = before(config, namespace, undone, item);
+                KeyWrite edit = edit(config, key, before == null ? null : before.value());
                 boolean changedSince = version != item.version() || undone.revision(config, key, version) == null;
                 boolean alreadyUndone = edit == null && splitter.isEnabled();
                 boolean accepted = force || seen.getOrDefault(item.key(), -1) == config.liveVersion(key);
@@ -184,7 +189,10 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             return new WritePlan(requests(config, edits, by), mark);
         }
 
-        private static byte @Nullable [] before(ConfigTree config, Release undone, ConfigKey key, Release.Item item) {
+        /** Returns the key as it was before the release, or null if it was absent. */
+        public static @Nullable ConfigKeyEntry before(
+                ConfigTree config, String namespace, Release undone, Release.Item item) {
+            ConfigKey key = new ConfigKey(namespace, item.key());
             KeyChange stored = undone.revision(config, key, item.before());
             if (stored == null && item.before() > 0) {
                 throw new ConfigWriteException(
@@ -196,7 +204,9 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                                         "the previous value of a key that you cannot read")
                                 .text(" is no longer retained"));
             }
-            return stored == null ? null : stored.value();
+            return stored != null && stored.value() instanceof byte[] value
+                    ? new ConfigKeyEntry(key, value, stored.revision())
+                    : null;
         }
     }
 

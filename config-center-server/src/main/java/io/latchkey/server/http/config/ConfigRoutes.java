@@ -54,7 +54,6 @@ import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Stat;
-import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

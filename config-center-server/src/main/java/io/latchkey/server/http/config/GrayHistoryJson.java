@@ -1,6 +1,5 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.config.ActiveGray;
 import io.latchkey.server.api.config.Audience;
 import io.latchkey.server.api.config.GrayOverview;
@@ -16,7 +15,6 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -47,12 +45,6 @@ public record GrayHistoryJson(DataTree tree, String namespace, AuthenticatedCall
         List<GrayOverview> active = overviews(history.activeAt(point));
         boolean complete = history.covers(point);
         return active.isEmpty() && complete ? null : new ActiveGray(active, complete);
-    }
-
-    void addActiveAt(PointInTimeView point, JsonObject response) {
-        if (activeAt(point) instanceof ActiveGray active) {
-            response.getMap().putAll(MessageType.members(active));
-        }
     }
 
     private List<String> readableKeys(GraySummary gray) {

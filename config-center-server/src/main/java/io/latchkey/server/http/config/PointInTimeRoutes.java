@@ -2,6 +2,9 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.config.ActiveGray;
+import io.latchkey.server.api.config.KeyEntry;
+import io.latchkey.server.api.config.KeyValues;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
@@ -11,19 +14,17 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,28 +81,21 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         loop.readInBackground(request, tree -> {
             ConfigTree config = moment == null ? ConfigRoutes.requireNamespace(tree, namespace) : new ConfigTree(tree);
             NamespaceState state = NamespaceState.of(config, namespace, moment);
-            List<String> unknown = new ArrayList<>();
-            JsonObject response = page(
-                            request,
-                            state,
-                            state.names(loop.keys(), prefix, after, List.of()),
-                            limit,
-                            partly ? unknown : null)
-                    .put("allReadable", request.caller().at(tree).canReadAllKeys(namespace));
-            if (!unknown.isEmpty()) {
-                response.put("unknown", new JsonArray(unknown));
-            }
-            if (state.past() instanceof PointInTimeView past) {
-                new GrayHistoryJson(tree, namespace, request.caller()).addActiveAt(past, response);
-            }
-            return ApiResponse.ok(response);
+            Stream<String> names = state.names(loop.keys(), prefix, after, List.of());
+            return page(
+                    request,
+                    state,
+                    names,
+                    limit,
+                    partly,
+                    request.caller().at(tree).canReadAllKeys(namespace));
         });
     }
 
     /** Uses POST because the names do not fit in a URL. */
     private void namedValues(ApiRequest request) {
         String namespace = request.namespace();
-        List<String> names = BodyFields.texts(request.json(Set.of("keys")), "keys");
+        List<String> names = request.body(KeyValues.Request.class).keys();
         if (names.isEmpty() || names.size() > NAMED_KEYS_MAX) {
             throw ProblemException.badRequest(
                     "\"keys\" must list 1 to " + NAMED_KEYS_MAX + " keys, but lists " + names.size());
@@ -109,19 +103,25 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         names.forEach(name -> ReleaseBody.key(namespace, name));
         loop.readInBackground(request, tree -> {
             NamespaceState state = NamespaceState.of(ConfigRoutes.requireNamespace(tree, namespace), namespace, null);
-            return ApiResponse.ok(page(request, state, names.stream().distinct().sorted(), NAMED_KEYS_MAX, null));
+            return page(request, state, names.stream().distinct().sorted(), NAMED_KEYS_MAX, false, null);
         });
     }
 
-    /** @param unknown receives the keys that the history no longer covers; if null, they fail the request */
-    private JsonObject page(
-            ApiRequest request, NamespaceState state, Stream<String> names, int limit, @Nullable List<String> unknown) {
+    /** @param partly whether to list the keys that the history no longer covers, instead of failing */
+    private ApiResponse page(
+            ApiRequest request,
+            NamespaceState state,
+            Stream<String> names,
+            int limit,
+            boolean partly,
+            @Nullable Boolean allReadable) {
         String namespace = request.namespace();
         DataTree tree = state.config().tree();
         ConfigReader.Bulk reader = loop.reader(tree, request.caller()).bulk(namespace);
-        JsonPage page = new JsonPage();
-        JsonArray entries = page.elements();
-        JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
+        Page<KeyEntry> page = new Page<>();
+        List<KeyEntry> entries = page.elements();
+        List<String> unknown = new ArrayList<>();
+        String next = null;
         long bytes = 0;
         String last = "";
         // The history of an unreadable key does not affect the response.
@@ -131,7 +131,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             try {
                 entry = state.get(name);
             } catch (ConfigWriteException e) {
-                if (unknown == null) {
+                if (!partly) {
                     throw loop.reader(tree, request.caller())
                             .diagnostics(namespace, List.of())
                             .render(e);
@@ -147,13 +147,16 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             bytes += value.length;
             if (entries.size() == limit
                     || (bytes > loop.config().limits().responseBytesMax() && !entries.isEmpty())
-                    || !page.add(ApiJson.entry(entry, value))) {
+                    || !page.add(ConfigMessages.entry(entry, value, null))) {
                 // The response would be too large, so return a cursor.
-                response.put("next", last);
+                next = last;
                 break;
             }
             last = name;
         }
-        return response.put("entries", entries);
+        ActiveGray gray = state.past() instanceof PointInTimeView past
+                ? new GrayHistoryJson(tree, namespace, request.caller()).activeAt(past)
+                : null;
+        return ApiResponse.ok(new KeyValues(ApiJson.zxid(tree.zxid()), entries, next, allReadable, unknown, gray));
     }
 }

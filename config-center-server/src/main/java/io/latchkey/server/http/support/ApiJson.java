@@ -3,7 +3,6 @@ package io.latchkey.server.http.support;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.TraceContext;
 import io.vertx.core.json.JsonArray;
@@ -97,10 +96,5 @@ public final class ApiJson {
                 .put("namespace", key.namespace())
                 .put("key", key.key())
                 .mergeIn(revision(revision));
-    }
-
-    public static JsonObject entry(ConfigKeyEntry entry, byte[] value) {
-        JsonObject json = change(entry.key(), entry.newest()).put("bytes", value.length);
-        return putBytes(json, "value", value);
     }
 }

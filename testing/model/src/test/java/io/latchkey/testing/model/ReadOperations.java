@@ -123,6 +123,22 @@ final class ReadOperations {
             Invariant.OUTCOMES.checkEquals(expected, actual, "the values");
         }
         checkVerdict(new Attempt(run, attempt.actor, namespace).readsOnly(), keys.getFirst());
+        checkPlan(new Attempt(run, attempt.actor, namespace).readsOnly().mayRejectIf(!readsAny, Rejection.FORBIDDEN));
+    }
+
+    /** A plan that prunes everything deletes exactly the readable keys. */
+    private static void checkPlan(Attempt attempt) {
+        Namespace namespace = attempt.namespace;
+        if (attempt.send("POST", namespace.path() + "/plan", JsonObject.of("prefix", "", "prune", true))) {
+            Map<String, String> expected = new TreeMap<>(namespace.values());
+            expected.keySet().removeIf(key -> !attempt.account.canRead(namespace, key));
+            Map<String, String> actual = new TreeMap<>();
+            attempt.response()
+                    .list("steps")
+                    .forEach(step -> actual.put(
+                            step.getString("key"), step.getJsonObject("current").getString("value")));
+            Invariant.OUTCOMES.checkEquals(expected, actual, "the plan");
+        }
     }
 
     /** No instance outlives its operation, so no change is in effect. */
