@@ -275,13 +275,6 @@ public final class ChangeStream {
         return root;
     }
 
-    /** Returns why a {@code resync} event requires a full reload. */
-    public static String reason(Event resync) {
-        return content(resync).path("replaced").asBoolean()
-                ? "the cluster's data was replaced, for example by restoring a backup"
-                : "changes may have been missed";
-    }
-
     /** Returns the content of an event as its record. */
     public static <T extends Record> T content(Event event, Class<T> type) {
         return Json.bind(content(event), type);

@@ -1,17 +1,17 @@
 package io.latchkey.cli.config.read;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.ChangeStream;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.JsonField;
 import io.latchkey.server.api.config.KeyRevision;
 import io.latchkey.server.api.config.KeyVersion;
+import io.latchkey.server.api.subscription.KeyEvent;
+import io.latchkey.server.api.subscription.ResyncEvent;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,29 +63,36 @@ public final class WatchCommand extends ApiCommand {
 
     private boolean take(KeyName wanted, Event event) {
         if (event.type().equals("resync")) {
-            printNote(ChangeStream.reason(event) + ": list the keys again");
+            printNote((ChangeStream.content(event, ResyncEvent.class).replaced()
+                            ? "the cluster's data was replaced, for example by restoring a backup"
+                            : "changes may have been missed")
+                    + ": list the keys again");
             return true;
         }
-        KeyVersion change = ChangeStream.content(event, KeyVersion.class);
-        if (!change.key().startsWith(wanted.key())) {
+        KeyEvent content = ChangeStream.content(event, KeyEvent.class);
+        if (!content.change().key().startsWith(wanted.key())) {
             return true;
         }
-        print(event, change);
+        print(event, content);
         flushOrExit();
         return --count > 0;
     }
 
-    private void print(Event event, KeyVersion change) {
+    private record Line(
+            String id,
+            String type,
+            @JsonField(inline = true) KeyEvent content) {}
+
+    private void print(Event event, KeyEvent content) {
         if (asJson()) {
-            printJsonLine(ApiClient.object()
-                    .put("id", event.id())
-                    .put("type", event.type())
-                    .setAll((ObjectNode) Json.tree(change)));
+            printJsonLine(new Line(event.id(), event.type(), content));
             return;
         }
+        KeyVersion change = content.change();
         KeyRevision revision = change.revision();
+        String version = content.value() == null ? "" : " version " + revision.version();
         String text = Table.time(revision.timeMs()) + " " + event.type() + " " + change.namespace() + "/" + change.key()
-                + (event.type().equals("delete") ? "" : " version " + revision.version()) + " " + revision.author()
+                + version + " " + revision.author()
                 + (revision.comment().isEmpty() ? "" : " \"" + revision.comment() + "\"");
         out().println(text.strip());
     }

@@ -1,12 +1,15 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.subscription.KeyEvent;
+import io.latchkey.server.api.subscription.ResyncEvent;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** Encodes server-sent events. An event's ID is the zxid up to which all changes have been sent. */
@@ -27,19 +30,22 @@ public final class EventFrames {
     static Buffer changes(List<KeyChange> changes, ConfigReader.Values values, long zxid) {
         Buffer frames = Buffer.buffer();
         for (int i = 0; i < changes.size(); i++) {
-            KeyChange change = changes.get(i);
-            byte[] value = values.of(change);
-            JsonObject data = ApiJson.change(change.key(), change.revision());
-            frames.appendString(value == null ? "event: delete\n" : "event: put\n");
-            if (value != null) {
-                ApiJson.putBytes(data, "value", value);
-            }
+            KeyEvent event = event(changes.get(i), values);
+            frames.appendString(event.value() == null ? "event: delete\n" : "event: put\n");
             if (i == changes.size() - 1) {
                 frames.appendString("id: " + zxid + "\n");
             }
-            frames.appendString("data: ").appendBuffer(data.toBuffer()).appendString("\n\n");
+            frames.appendString("data: ")
+                    .appendBuffer(JsonEncoder.encode(event))
+                    .appendString("\n\n");
         }
         return frames;
+    }
+
+    static KeyEvent event(KeyChange change, ConfigReader.Values values) {
+        EncodedValue content = EncodedValue.of(values.of(change));
+        return new KeyEvent(
+                ConfigMessages.version(change.key(), change.revision()), content.value(), content.encoding());
     }
 
     /**
@@ -48,8 +54,9 @@ public final class EventFrames {
      * @param replaced whether the data has been replaced since the client last saw it
      */
     static Buffer resync(long zxid, boolean replaced) {
-        return Buffer.buffer("event: resync\nid: " + zxid + "\ndata: {\"zxid\":\"" + zxid + "\""
-                + (replaced ? ",\"replaced\":true" : "") + "}\n\n");
+        return Buffer.buffer("event: resync\nid: " + zxid + "\ndata: ")
+                .appendBuffer(JsonEncoder.encode(new ResyncEvent(ApiJson.zxid(zxid), replaced)))
+                .appendString("\n\n");
     }
 
     /** Returns the last frame of a stream whose caller has lost read permission. */

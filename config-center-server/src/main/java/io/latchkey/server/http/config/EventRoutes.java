@@ -2,6 +2,8 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.api.subscription.KeyEvent;
+import io.latchkey.server.api.subscription.PolledChanges;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -32,8 +34,6 @@ import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -164,12 +164,12 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         /** Completes the poll after a timeout or a disconnect. */
         void complete() {
-            answer(new JsonArray(), false, false);
+            answerEmpty(false);
         }
 
-        private void answer(JsonArray changes, boolean restart, boolean complete) {
+        private void answerEmpty(boolean restart) {
             if (!isFull()) {
-                answer(encode(lastEventZxid, changes, restart, complete));
+                answer(JsonEncoder.encode(new PolledChanges(ApiJson.zxid(lastEventZxid), restart, false, List.of())));
             }
         }
 
@@ -184,14 +184,6 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
                 hub.remove(feed);
                 request.respond(response);
             }
-        }
-
-        private static Buffer encode(long zxid, JsonArray changes, boolean restart, boolean complete) {
-            return JsonEncoder.encode(new JsonObject()
-                    .put("zxid", ApiJson.zxid(zxid))
-                    .put("restart", restart)
-                    .put("complete", complete)
-                    .put("changes", changes));
         }
 
         @Override
@@ -216,13 +208,11 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         }
 
         private static Buffer encode(ChangeSet changes, ConfigReader.Values values) {
-            JsonArray listed = new JsonArray();
-            for (KeyChange change : changes.changes()) {
-                JsonObject json = ApiJson.change(change.key(), change.revision());
-                byte[] value = values.of(change);
-                listed.add(value == null ? json : ApiJson.putBytes(json, "value", value));
-            }
-            return encode(changes.zxid(), listed, false, changes.isComplete());
+            List<KeyEvent> events = changes.changes().stream()
+                    .map(change -> EventFrames.event(change, values))
+                    .toList();
+            return JsonEncoder.encode(
+                    new PolledChanges(ApiJson.zxid(changes.zxid()), false, changes.isComplete(), events));
         }
 
         @Override
@@ -238,7 +228,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
             }
             lastEventZxid = tree.zxid();
             feed.onSnapshotSent(lastEventZxid);
-            answer(new JsonArray(), !first, false);
+            answerEmpty(!first);
         }
 
         @Override

@@ -19,7 +19,6 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -149,7 +148,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
     }
 
     private ApiResponse response(DataTree tree, SubscriptionCursor next) {
-        return ApiResponse.ok(view.response(loop.reader(tree, request.caller()), next, false, changes));
+        return view.response(loop.reader(tree, request.caller()), next, changes);
     }
 
     private void respondInBackground(Function<DataTree, ApiResponse> reading) {
@@ -173,8 +172,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
             if (reason != null) {
                 throw ProblemException.withheld(reason, request.namespace());
             }
-            JsonObject page = view.snapshot(loop.reader(tree, request.caller()), tree, loop.keys(), from);
-            return ApiResponse.ok(replaced ? page.put("replaced", true) : page);
+            return view.snapshot(loop.reader(tree, request.caller()), tree, loop.keys(), from, replaced);
         });
     }
 

@@ -1,6 +1,8 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.protocol.Sha256;
+import io.latchkey.server.api.config.EncodedValue;
+import io.latchkey.server.api.subscription.SubscriptionUpdate;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -13,14 +15,15 @@ import io.latchkey.server.delivery.ProtectedKeys;
 import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.http.support.SharedEncodings;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +42,20 @@ final class SubscriptionView {
     private final AuthenticatedCaller caller;
     private final GrayOverlay overlay;
     private final HeldKeys held;
+    private final SharedEncodings<Buffer> encodings;
+
+    /** Equal for the same stored value, whose array all trees share. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Value(String key, int version, byte @Nullable [] bytes) {}
 
     /** Thread-safe, because {@link GrayOverlay#values} is. */
     SubscriptionView(
-            ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases, HeldKeys held) {
+            ConfigSubscriber subscriber,
+            AuthenticatedCaller caller,
+            GrayReleaseStore grayReleases,
+            HeldKeys held,
+            SharedEncodings<Buffer> encodings) {
+        this.encodings = encodings;
         this.held = held;
         this.subscriber = subscriber;
         this.caller = caller;
@@ -102,21 +115,26 @@ final class SubscriptionView {
         return ENTRY_BYTES + change.key().key().length() + change.valueBytes();
     }
 
-    JsonObject response(ConfigReader reader, SubscriptionCursor cursor, boolean reset, List<KeyChange> changes) {
-        ConfigReader.Bulk values = reader.bulk(subscriber.namespace());
-        JsonArray listed = ApiJson.array(
-                changes,
-                change -> ApiJson.putBytes(
-                        new JsonObject()
-                                .put("key", change.key().key())
-                                .put("version", change.revision().version()),
-                        "value",
-                        values.value(change)));
-        return new JsonObject()
-                .put("cursor", cursor.encode())
-                .put("reset", reset)
-                .put("more", !cursor.complete())
-                .put("changes", listed);
+    ApiResponse response(ConfigReader reader, SubscriptionCursor cursor, List<KeyChange> changes) {
+        return response(
+                reader,
+                new SubscriptionUpdate(cursor.encode(), false, !cursor.complete(), null, false, List.of()),
+                changes);
+    }
+
+    /** Cursors differ between subscribers, but those that receive the same values share their encoding. */
+    private ApiResponse response(ConfigReader reader, SubscriptionUpdate update, List<KeyChange> changes) {
+        ConfigReader.Bulk read = reader.bulk(subscriber.namespace());
+        List<Value> values = changes.stream()
+                .map(change -> new Value(change.key().key(), change.revision().version(), read.value(change)))
+                .toList();
+        Buffer encoded = encodings.get(
+                values,
+                () -> ApiResponse.ending(ApiJson.list(
+                        values.stream(),
+                        value -> new SubscriptionUpdate.Change(
+                                value.key(), value.version(), EncodedValue.of(value.bytes())))));
+        return ApiResponse.endingWith(update, encoded);
     }
 
     /**
@@ -125,8 +143,10 @@ final class SubscriptionView {
      *
      * @param tree must not be {@link #withheld}
      * @param from the cursor of the previous page, or {@link SubscriptionCursor#NONE}
+     * @param replaced whether the client's values are from before a restore
      */
-    JsonObject snapshot(ConfigReader reader, DataTree tree, KeyIndex index, SubscriptionCursor from) {
+    ApiResponse snapshot(
+            ConfigReader reader, DataTree tree, KeyIndex index, SubscriptionCursor from, boolean replaced) {
         long scope = scope(tree);
         boolean first = from.afterKey().isEmpty() || !from.canResume(tree, subscriber.namespace(), scope);
         String after = first ? "" : from.afterKey();
@@ -156,8 +176,9 @@ final class SubscriptionView {
         }
         SubscriptionCursor next =
                 new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last, null);
-        JsonObject response =
-                response(reader, next.complete() ? next.with(heldAt(tree, tree.zxid(), index)) : next, first, page);
-        return first ? response.put("namespaceExists", config.hasNamespace(subscriber.namespace())) : response;
+        String cursor = (next.complete() ? next.with(heldAt(tree, tree.zxid(), index)) : next).encode();
+        Boolean exists = first ? config.hasNamespace(subscriber.namespace()) : null;
+        return response(
+                reader, new SubscriptionUpdate(cursor, first, !next.complete(), exists, replaced, List.of()), page);
     }
 }

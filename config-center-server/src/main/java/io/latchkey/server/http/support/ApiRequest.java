@@ -426,7 +426,7 @@ public final class ApiRequest {
             if (!response.headers().contains("Content-Type")) {
                 response.putHeader("Content-Type", RequestBodyType.JSON_TYPE);
             }
-            Responses.end(context, body, endpoint.changesData() || endpoint.essential());
+            Responses.end(context, reply.start(), body, endpoint.changesData() || endpoint.essential());
         }
     }
 

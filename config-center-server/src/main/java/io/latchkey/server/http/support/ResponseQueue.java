@@ -222,15 +222,20 @@ public final class ResponseQueue {
         }
     }
 
+    /** Withdraws the bytes that are not written yet. */
+    void clear() {
+        unwritten.forEach(entry -> count(entry, -1));
+        unwritten.clear();
+    }
+
     void discard() {
         if (!discarded) {
             discarded = true;
             if (slot != null) {
                 slot.yielding.remove(this);
             }
-            unwritten.forEach(entry -> count(entry, -1));
+            clear();
             written.forEach(entry -> count(entry, -1));
-            unwritten.clear();
             written.clear();
             windowCharge.resize(0);
         }

@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
+import org.jspecify.annotations.Nullable;
 
 /** Sends response bodies and problems. */
 public final class Responses {
@@ -17,27 +18,31 @@ public final class Responses {
 
     /** Sends the body; for HEAD, only its length. Responds with status 503 if a large body does not fit in memory. */
     public static void end(RoutingContext context, Buffer body) {
-        end(context, body, !context.request().method().equals(HttpMethod.GET));
+        end(context, null, body, !context.request().method().equals(HttpMethod.GET));
     }
 
-    /** @param urgent whether the response must not be replaced by status 503, for example because it reports a write */
-    static void end(RoutingContext context, Buffer body, boolean urgent) {
+    /**
+     * @param start precedes the body, and is small
+     * @param urgent whether the response must not be replaced by status 503, for example because it reports a write
+     */
+    static void end(RoutingContext context, @Nullable Buffer start, Buffer body, boolean urgent) {
         HttpServerResponse response = context.response();
+        String length = Integer.toString(body.length() + (start == null ? 0 : start.length()));
         if (context.request().method().equals(HttpMethod.HEAD)) {
-            response.putHeader("Content-Length", Integer.toString(body.length()))
-                    .end();
+            response.putHeader("Content-Length", length).end();
             return;
         } else if (body.length() <= BufferCharge.SMALL_BYTES) {
-            response.end(body);
+            response.end(start == null ? body : start.copy().appendBuffer(body));
             return;
         }
         ResponseQueue queue = RequestLimiter.responseQueue(context);
-        if (queue.offer(body, urgent)) {
-            response.putHeader("Content-Length", Integer.toString(body.length()));
+        if ((start == null || queue.offer(start, urgent)) && queue.offer(body, urgent)) {
+            response.putHeader("Content-Length", length);
             queue.end();
         } else if (urgent) {
             queue.abort();
         } else {
+            queue.clear();
             response.headers().remove("ETag").remove("Content-Encoding").set("Cache-Control", "no-store");
             fail(context, ProblemException.overloaded("the memory for unsent responses is exhausted; retry later"));
         }
@@ -86,6 +91,6 @@ public final class Responses {
             response.putHeader("Retry-After", RETRY_AFTER_SECONDS);
         }
         response.setStatusCode(problem.status()).putHeader("Content-Type", ProblemException.CONTENT_TYPE);
-        end(context, JsonEncoder.encode(problem.problem()), true);
+        end(context, null, JsonEncoder.encode(problem.problem()), true);
     }
 }

@@ -36,6 +36,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.HostAndPort;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +49,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -223,7 +225,10 @@ public final class ApolloAdapter implements CompatAdapter {
                     .map(each -> requester.asSubscriber(each.name()))
                     .filter(subscriber -> instance && contents.polling.isPolling(subscriber))
                     .toList();
-            Callable<ApiResponse> work = () -> {
+            Object content = ClientNamespaceView.contentOf(
+                    seen.values(),
+                    Arrays.asList(request.context().normalizedPath(), request.query("releaseKey"), places));
+            Supplier<ApiResponse> render = () -> {
                 Map<String, String> found = find(seen, plain, requester.caller());
                 if (found == null) {
                     throw ProblemException.notFound("'" + name + "' was found neither in application '" + application
@@ -237,10 +242,11 @@ public final class ApolloAdapter implements CompatAdapter {
                                 .anyMatch(place -> place.namespace().equals(namespace) && place.covers(plain, each)));
                 return form.apply(found, keys.suffix());
             };
-            return compute(plain, seen.values(), work).map(response -> {
-                listening.forEach(subscriber -> contents.polling.acknowledge(subscriber, tree.zxid()));
-                return response;
-            });
+            return compute(plain, seen.values(), () -> contents.responses.get(content, render))
+                    .map(response -> {
+                        listening.forEach(subscriber -> contents.polling.acknowledge(subscriber, tree.zxid()));
+                        return response;
+                    });
         }));
     }
 

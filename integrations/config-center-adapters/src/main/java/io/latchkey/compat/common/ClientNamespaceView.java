@@ -2,9 +2,13 @@ package io.latchkey.compat.common;
 
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.format.SyntaxValidator;
+import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,23 @@ public record ClientNamespaceView(
     /** Returns whether this equals the view of any client that may read the whole namespace. */
     boolean isUnfiltered() {
         return gray.isEmpty() && reader.canReadAll();
+    }
+
+    /**
+     * Returns a value that is equal for clients that see the same content in these namespaces, or null if permissions
+     * filter it. It does not retain the tree.
+     *
+     * @param request everything else on which the response depends
+     */
+    public static @Nullable Object contentOf(Collection<ClientNamespaceView> namespaces, Object request) {
+        List<Object> content = new ArrayList<>(List.of(request));
+        for (ClientNamespaceView each : namespaces) {
+            if (!each.reader.canReadAll()) {
+                return null;
+            }
+            content.add(List.of(each.name, each.node.czxid(), ReleaseStore.newest(each.tree, each.name), each.gray));
+        }
+        return content;
     }
 
     /** Returns an upper bound for the number of keys. */

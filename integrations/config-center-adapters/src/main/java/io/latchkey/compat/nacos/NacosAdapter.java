@@ -184,8 +184,10 @@ public final class NacosAdapter implements CompatAdapter {
             lists.detail(request);
         } else {
             request.respond(found(request)
-                    .map(found -> new ApiResponse(
-                            200, headers(found, "text/plain;charset=UTF-8"), Buffer.buffer(text(found)))));
+                    .map(found -> contents.responses.get(
+                            found,
+                            () -> new ApiResponse(
+                                    200, headers(found, "text/plain;charset=UTF-8"), Buffer.buffer(text(found))))));
         }
     }
 

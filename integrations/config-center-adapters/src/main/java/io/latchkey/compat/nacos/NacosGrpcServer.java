@@ -153,7 +153,7 @@ final class NacosGrpcServer {
                     call,
                     bytes.length(),
                     request.type().equals("ConfigQueryRequest"),
-                    () -> respond(call, request).map(GrpcPayload::write),
+                    () -> respond(call, request).map(reply -> contents.encodings.get(reply, reply::write)),
                     () -> GrpcRequestHandler.error(503, "this server is short of memory; retry later")
                             .write());
         }

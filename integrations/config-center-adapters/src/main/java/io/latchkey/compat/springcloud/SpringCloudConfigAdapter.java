@@ -221,7 +221,6 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                         state.waitMs(WallClock.nowMs()))
                 .map(_ -> ApiResponse.ok(json(
                         sources,
-                        Map.of(),
                         new WatchState(state.changed(), WallClock.nowMs()),
                         DeliveredKeys.parse(request.header(STATE)))));
     }
@@ -293,6 +292,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
         List<ClientNamespaceView> existing =
                 namespaces.values().stream().filter(Objects::nonNull).toList();
+        Object content = ClientNamespaceView.contentOf(existing, List.of(sources, List.copyOf(namespaces.keySet())));
         return contents.compute(existing, () -> {
                     Map<String, List<PropertyDocument>> documents = new LinkedHashMap<>();
                     namespaces.forEach((name, namespace) ->
@@ -301,11 +301,9 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                     return new Rendering(
                             all,
                             all.equals(sources)
-                                    ? ApiResponse.ok(json(
-                                            sources,
-                                            documents,
-                                            state,
-                                            deliveredKeys(tree, sources, requester.caller())))
+                                    ? ApiResponse.endingWith(
+                                            json(sources, state, deliveredKeys(tree, sources, requester.caller())),
+                                            contents.encodings.get(content, () -> propertySources(sources, documents)))
                                     : null);
                 })
                 .compose(rendering -> rendering.response() == null
@@ -316,21 +314,25 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     /** @param response null if the files activate further profiles, whose namespaces must be read too */
     private record Rendering(Sources sources, @Nullable ApiResponse response) {}
 
-    private static JsonObject json(
-            Sources sources, Map<String, List<PropertyDocument>> namespaces, WatchState state, DeliveredKeys keys) {
-        JsonArray list = new JsonArray();
+    private static Buffer propertySources(Sources sources, Map<String, List<PropertyDocument>> namespaces) {
+        List<JsonObject> list = new ArrayList<>();
         namespaces.forEach((name, documents) -> {
             sources.of(name, documents)
                     .forEach((title, properties) ->
                             list.add(new JsonObject().put("name", title).put("source", new JsonObject(properties))));
         });
+        return ApiResponse.ending(list);
+    }
+
+    /** Returns a response without property sources. */
+    private static JsonObject json(Sources sources, WatchState state, DeliveredKeys keys) {
         return new JsonObject()
                 .put("name", String.join(",", sources.names()))
                 .put("profiles", new JsonArray(sources.profiles()))
                 .put("label", null)
                 .put("version", Long.toString(state.changed()))
                 .put("state", state + keys.suffix())
-                .put("propertySources", list);
+                .put("propertySources", List.of());
     }
 
     private static List<String> list(String text) {
