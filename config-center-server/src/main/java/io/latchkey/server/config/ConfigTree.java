@@ -173,7 +173,7 @@ public record ConfigTree(DataTree tree) {
             return List.of();
         }
         List<KeyChange> deleted = new ArrayList<>();
-        for (String name : histories.childNames()) {
+        for (String name : HistoryLayout.deletedHistories(tree, namespace)) {
             ZNode history = histories.child(name);
             String key = HistoryKeyEncoder.keyOf(name);
             if (key == null || history == null || history.data() == null) {

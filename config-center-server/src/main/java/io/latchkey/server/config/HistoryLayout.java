@@ -1,7 +1,12 @@
 package io.latchkey.server.config;
 
 import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How the history of a key is stored in the tree.
@@ -35,6 +40,16 @@ public final class HistoryLayout {
     /** Returns the oldest retained version, given {@code kept} versions ending with {@code newest}. */
     public static int oldest(int newest, int kept) {
         return newest - kept + 1;
+    }
+
+    /** Returns the names of the histories in the queue of deleted keys, some of which may have been re-created. */
+    static Set<String> deletedHistories(DataTree tree, String namespace) {
+        return ConfigTree.children(tree.node(deletedPath(namespace)))
+                .map(ZNode::data)
+                .filter(Objects::nonNull)
+                .map(data -> new String(data, StandardCharsets.UTF_8))
+                .map(entry -> entry.substring(entry.indexOf(' ') + 1))
+                .collect(Collectors.toSet());
     }
 
     public static String deletedPath(String namespace) {
