@@ -286,7 +286,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [zxid, restart, changes]
+                required: [zxid, restart, complete, changes]
                 properties:
                   zxid: {$ref: "#/components/schemas/Zxid"}
                   restart: {type: boolean, description: "The changes since `after` are no longer available. Reload all values, then continue from this zxid"}
@@ -4974,7 +4974,7 @@ components:
         - $ref: "#/components/schemas/Change"
         - type: object
           properties:
-            value: {type: [string, "null"], description: The new value}
+            value: {type: string, description: "The new value, unless the key was deleted"}
             encoding: {$ref: "#/components/schemas/Encoding"}
     Written:
       allOf:
@@ -5707,6 +5707,7 @@ components:
       required: [zxid]
       properties:
         zxid: {$ref: "#/components/schemas/Zxid"}
+        replaced: {type: boolean, description: True if a backup was restored}
     DeadlocksEvent:
       type: object
       description: The data of a `deadlocks` event from /api/v1/locks/events
