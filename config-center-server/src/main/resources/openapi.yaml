@@ -1992,15 +1992,7 @@ paths:
                       Releases within five minutes of which an instance disconnected without a clean exit and did not reconnect,
                       unless one of the keys has changed since. A crash is listed for ten minutes, and for up to three days
                       while no instance of its application is connected. A server forgets crashes when it restarts
-                    items:
-                      type: object
-                      required: [namespace, release, timeMs, keys, instances]
-                      properties:
-                        namespace: {type: string}
-                        release: {type: integer}
-                        timeMs: {$ref: "#/components/schemas/Moment", description: Time of the release}
-                        keys: {type: array, items: {type: string}, description: "Up to 1,000 of its keys that the instances subscribed to"}
-                        instances: {type: integer, description: Number of instances that crashed}
+                    items: {$ref: "#/components/schemas/CrashedRelease"}
                   grayReleases:
                     type: array
                     description: Active gray releases that are not part of a rollout
@@ -4594,7 +4586,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/RolloutPlan"
         - type: object
-          required: [namespace, reach]
+          required: [namespace, reach, coverage]
           properties:
             namespace: {type: string}
             reach: {$ref: "#/components/schemas/RolloutReach"}
@@ -4659,13 +4651,14 @@ components:
             release: {type: integer, description: The release that completed it}
             unverified: {type: boolean, description: "True if it has continued without evidence, because its plan allows that or a user has resumed it"}
             waiting: {type: boolean, description: True if a scheduled change is due and waits for another rollout}
+            lacksInstances: {type: boolean, description: True if it has paused before its first step only because no instance was connected}
             retryable: {type: boolean, description: True if it has failed or was cancelled and its values are retained}
             outcome: {$ref: "#/components/schemas/RolloutEvent", description: The event that paused or ended it}
     RolloutStatus:
       allOf:
         - $ref: "#/components/schemas/Rollout"
         - type: object
-          required: [events, changes, instances, total, selected, applied, unobservable, anonymous, mayStillHaveValue]
+          required: [events, changes, instances, total, selected, applied, applications, coverage, unread, unobservable, anonymous, mayStillHaveValue]
           properties:
             warnings: {$ref: "#/components/schemas/Findings"}
             endedRollouts: {$ref: "#/components/schemas/EndedRollouts"}
@@ -4680,7 +4673,7 @@ components:
               description: Empty once the rollout has ended, unless it is retryable, and with `changesOmitted`
               items:
                 type: object
-                required: [key, before, after]
+                required: [key, base, before, after]
                 properties:
                   key: {type: string}
                   base: {type: integer, description: "The version that the change is based on, or 0 for a new key"}
@@ -4691,7 +4684,7 @@ components:
               description: Selected instances first. Empty unless the rollout is running or paused
               items:
                 type: object
-                required: [instance, application, selected, observable, state]
+                required: [instance, identity, application, selected, observable, state]
                 properties:
                   instance: {type: string}
                   identity: {type: string, description: "The user or token that the instance authenticated as. Empty if it is unauthenticated"}
@@ -4701,6 +4694,7 @@ components:
                   state: {type: string, enum: [waiting, pending, applied, unused, rejected, unhealthy, offline]}
                   key: {type: string}
                   reason: {type: string}
+                  overridden: {type: boolean, description: True if another source of configuration takes precedence over the key}
             total: {type: integer, description: Number of connected instances}
             selected: {type: integer}
             applied: {type: integer}
@@ -4833,7 +4827,7 @@ components:
                   after: {$ref: "#/components/schemas/ProposedValue"}
     Delivery:
       type: object
-      required: [namespace, revision, verdict, zxid, keys, applied, pending, refused, offline, restart, overridden, gray, latencyMicros, clients]
+      required: [namespace, revision, verdict, zxid, keys, anonymous, applied, pending, refused, offline, restart, overridden, unconfirmed, gray, latencyMicros, clients]
       properties:
         namespace: {type: string}
         revision: {type: string, description: Changes whenever the delivery status changes}
@@ -4879,7 +4873,7 @@ components:
           items: {$ref: "#/components/schemas/DeliveryClient"}
     Followers:
       type: object
-      required: [namespace, applied, pending, refused, offline, restart, overridden, gray, clients]
+      required: [namespace, anonymous, applied, pending, refused, offline, restart, overridden, unconfirmed, gray, clients]
       properties:
         namespace: {type: string}
         applied: {type: integer}
@@ -4894,6 +4888,15 @@ components:
         clients:
           type: array
           items: {$ref: "#/components/schemas/DeliveryClient"}
+    CrashedRelease:
+      type: object
+      required: [namespace, release, timeMs, keys, instances]
+      properties:
+        namespace: {type: string}
+        release: {type: integer}
+        timeMs: {$ref: "#/components/schemas/Moment", description: Time of the release}
+        keys: {type: array, items: {type: string}, description: "Up to 1,000 of its keys that the instances subscribed to"}
+        instances: {type: integer, description: Number of instances that crashed}
     NotInUse:
       type: object
       required: [key, version, reason]
@@ -4903,7 +4906,7 @@ components:
         reason: {type: string}
     DeliveryClient:
       type: object
-      required: [application, instance, address, server, labels, prefix, state, sinceMs, zxid, refused, gray, grayValues]
+      required: [application, instance, identity, address, server, labels, prefix, state, sinceMs, zxid, refused, others, unconfirmed, unread, gray, grayValues]
       properties:
         application: {type: string}
         instance: {type: string}

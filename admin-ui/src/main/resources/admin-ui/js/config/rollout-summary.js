@@ -4,7 +4,7 @@ import { Icon } from '../components/icon.js';
 import { KeyName } from '../components/key-name.js';
 import { formatNumber, formatZonedTime, t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { lacksInstances, UNIT_MS, unitOf } from '../logic/rollout.js';
+import { UNIT_MS, unitOf } from '../logic/rollout.js';
 
 /** @typedef {import('../logic/rollout.js').Plan} Plan */
 
@@ -35,19 +35,16 @@ export const toneOf = ({ state, unverified }) => (unverified && TONES[state] ===
 
 export const RolloutState = ({ rollout }) => html`<span class="badge ${toneOf(rollout)}">${t(`rollout.state.${rollout.state}`)}${rollout.unverified && ` · ${t('rollout.unverified')}`}</span>`;
 
-const ROLES = ['required', 'undecided', 'unsteady', 'crashing', 'still-crashing', 'unobservable', 'excused'];
-
 export const applicationNames = coverage => escapeInvisible(coverage.map(one => one.application || '–').join(', '));
 
-/** Which applications must give evidence, and why the others need not. The plan lists the excluded ones. */
-export const Coverage = ({ rollout: { coverage = [] } }) => ROLES.map(role => {
-  const names = applicationNames(coverage.filter((/** @type {any} */ one) => one.role === role));
-  return names && html`<p key=${role} class="quiet" data-role=${role}>${t(`rollout.role.${role}`, { names })}</p>`;
+/** Which applications each step waits for, and what the crash of another does. */
+export const Coverage = ({ rollout: { coverage = [], step } }) => ['required', 'undecided', 'rollback', 'pause', 'ignore'].map(group => {
+  const names = applicationNames(coverage.filter((/** @type {any} */ one) => group === (!one.required ? one.onCrash : step ? 'required' : 'undecided')));
+  return names && html`<p key=${group} class="quiet" data-role=${group}>${t(`rollout.coverage.${group}`, { names })}</p>`;
 });
 
 /** Why the server paused or ended a rollout. */
-export const RolloutCause = ({ event }) => (lacksInstances(event) ? t('rollout.nobody')
-  : html`<${KeyName} name=${t(`rollout.cause.${event.cause}`, { key: event.key ?? '', names: event.instances.join(', ') })} />`);
+export const RolloutCause = ({ event }) => html`<${KeyName} name=${t(`rollout.cause.${event.cause}`, { key: event.key ?? '', names: event.instances.join(', ') })} />`;
 
 export function DraftState({ draft: { outdated, live, declined, approvedBy, approvalsMissing, byProgram, schedule } }) {
   if (schedule === 'missed') return html`<span class="badge wraps bad">${t('drafts.missed')}</span>`;

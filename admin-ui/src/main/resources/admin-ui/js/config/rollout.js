@@ -12,7 +12,7 @@ import { formatNumber, formatRecent, formatZonedTime, t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { naturalSortKey } from '../logic/keys.js';
 import { stepOf } from '../logic/plan.js';
-import { formatCountdown, isScheduled, lacksInstances } from '../logic/rollout.js';
+import { formatCountdown, isScheduled } from '../logic/rollout.js';
 import { author } from '../state.js';
 import { confirmChange } from './change.js';
 import { Reason } from './delivery.js';
@@ -57,7 +57,6 @@ export function RolloutEvent({ event, unstarted = false }) {
   const { type, cause, key = '', instances = [], reason } = event;
   if (unstarted && type === 'paused') return html`<span>${t('rollout.event.held')} <span lang="en">(${escapeInvisible(event.summary)})</span></span>`;
   if (type === 'scheduled' && event.awaiting) return html`<span>${t('rollout.queued')}</span>`;
-  if (lacksInstances(event)) return html`<span><${RolloutCause} event=${event} /></span>`;
   const harm = cause && type !== 'resumed' && type !== 'scheduled';
   const halted = event.step ? 'rollout.event.halted' : 'rollout.event.halted.before';
   const values = { step: event.step, n: formatNumber(event.count ?? 0), all: formatNumber(event.total ?? 0), names: instances.join(', '), author: event.author };
@@ -114,11 +113,9 @@ const promotionOf = (ns, rollout) => ({
   },
 });
 
-function describeResume({ step, steps, coverage }) {
-  if (!step) return t('rollout.accept.first');
-  if (steps[step - 1] === 'gate') return t('rollout.accept.gate');
+function describeResume({ step, coverage }) {
   const names = applicationNames(coverage?.filter(one => one.blocking) ?? []);
-  return [t(step === steps.length ? 'rollout.accept.last' : 'rollout.accept.text'), t('rollout.accept.required'), names && t('rollout.accept.excuses', { names })].filter(Boolean).join(' ');
+  return names ? t('rollout.accept.excuses', { names }) : t(step ? 'rollout.accept.text' : 'rollout.accept.first');
 }
 
 function Controls({ ns, rollout, onDone }) {
@@ -132,7 +129,7 @@ function Controls({ ns, rollout, onDone }) {
   const close = () => { setAborting(false); setAccepting(null); };
   const done = () => { close(); onDone(); };
   const name = rolloutName(rollout);
-  // Resuming against the evidence accepts the step, so it requires confirmation.
+  // Resuming against the evidence excuses instances, so it requires confirmation.
   const onToggle = paused && rollout.outcome?.cause && !['failed', 'gate'].includes(rollout.outcome.cause) ? () => setAccepting(rollout) : toggle.submit;
   return html`${toggle.error && html`<span class="banner bad" role="alert">${toggle.error.message}</span>`}
     <button type="button" name="promote" disabled=${!rollout.changes} onClick=${() => confirmChange(promotionOf(ns, rollout))}>${t('rollout.promote')}</button>
@@ -142,7 +139,7 @@ function Controls({ ns, rollout, onDone }) {
       act=${() => api.controlRollout(ns, rollout.number, 'abort', { author: author.value })} text=${t(scheduled ? 'rollout.abort.scheduled' : 'gray.abort.text')}>
       ${rollout.changes && html`<${ChangeList} changes=${rollout.changes} reverse=${!scheduled} />`}
       <${InstanceNames} clients=${(rollout.instances ?? []).filter(one => one.selected)} /></${ConfirmDialog}>`}
-    ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t(accepting.step ? 'rollout.accept' : 'rollout.resume')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
+    ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t('rollout.resume')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
       text=${describeResume(accepting)}>
       <p class="banner warn"><${RolloutEvent} event=${accepting.outcome} /></p></${ConfirmDialog}>`}`;
 }
@@ -174,11 +171,11 @@ export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, c
   const name = rolloutName(rollout);
   const collapsible = compact || state === 'scheduled';
   const started = active && !isScheduled(rollout);
-  const awaiting = started && !rollout.step && (outcome ? lacksInstances(outcome) : rollout.total === 0);
+  const awaiting = started && !rollout.step && (outcome ? rollout.lacksInstances : rollout.total === 0);
   return html`<div class="rollout" data-state=${state}>
     <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${focus}>
       <span class="row" role="status"><strong>${name}</strong> <${RolloutState} rollout=${rollout} />${started && rollout.step > 0 && html` <span>${t('rollout.step', { n: rollout.step, all: steps.length })}</span>`}</span>
-      ${collapsible ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${awaiting && rollout.total > 0 ? t('rollout.connected') : state !== 'scheduled' ? outcome?.cause && html`<${RolloutCause} event=${outcome} />` : rollout.waiting ? t('rollout.queued') : formatZonedTime(Date.parse(rollout.at))}</span></span>
+      ${collapsible ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${awaiting && (outcome || rollout.total > 0) ? t(rollout.total > 0 ? 'rollout.connected' : 'rollout.nobody') : state !== 'scheduled' ? outcome?.cause && html`<${RolloutCause} event=${outcome} />` : rollout.waiting ? t('rollout.queued') : formatZonedTime(Date.parse(rollout.at))}</span></span>
         <button type="button" name="details" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${t('rollout.details')}</button>` : html`<span class="spacer"></span>`}
       ${rollout.retryable && rollout.changes && mayWrite && [false, true].map(edit => html`<button type="button" name=${edit ? 'edit' : 'retry'}
         onClick=${() => confirmChange(retryOf(ns, rollout, edit))}>${t(edit ? 'rollout.retry.edit' : 'rollout.retry')}</button>`)}

@@ -12,7 +12,7 @@ import { DraftState, RolloutCause, rolloutName, RolloutState } from '../config/r
 import { formatNumber, formatZonedTime, t } from '../i18n.js';
 import { withoutCliAdvice } from '../logic/advice.js';
 import { needsAttention } from '../logic/attention.js';
-import { isScheduled, lacksInstances } from '../logic/rollout.js';
+import { isScheduled } from '../logic/rollout.js';
 import { link } from '../state.js';
 import { keyNames } from './release-summary.js';
 
@@ -26,7 +26,7 @@ function progressOf(rollout) {
   const { outcome, at, active, step, steps = [] } = rollout;
   if (rollout.state === 'paused' && isScheduled(rollout)) return t('rollout.event.held');
   // The outcome describes the moment of the pause, and an instance may have connected since.
-  if (active && outcome && lacksInstances(outcome)) return t('rollout.needsInstance');
+  if (rollout.lacksInstances) return t('rollout.needsInstance');
   if (outcome?.cause) return html`<${RolloutCause} event=${outcome} />`;
   if (isScheduled(rollout)) return at ? formatZonedTime(Date.parse(at)) : t('rollout.queued');
   return active && step > 0 && t('rollout.step', { n: step, all: steps.length });

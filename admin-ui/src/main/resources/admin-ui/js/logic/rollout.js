@@ -62,12 +62,6 @@ export function formOf({ steps = [], holdMs = 0, onHarm = NO_PLAN.onHarm, exclud
 /** Whether an active rollout has yet to start. A schedule is paused after a backup is restored. @param {{active: boolean, gray?: number}} rollout */
 export const isScheduled = ({ active, gray }) => active && !gray;
 
-/**
- * Whether an event is the pause of a rollout that has no instance to start with. Only the summary distinguishes it from other missing evidence.
- * @param {{summary?: string}} event
- */
-export const lacksInstances = ({ summary }) => summary === 'no instance that subscribes to the keys is connected';
-
 /** Formats a remaining time as M:SS or H:MM:SS, rounding up. @param {number} ms */
 export function formatCountdown(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));

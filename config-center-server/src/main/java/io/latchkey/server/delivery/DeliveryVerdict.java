@@ -1,38 +1,25 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.api.delivery.Verdict;
 import io.latchkey.server.delivery.DeliveryReport.ClientStatus;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Whether a change is in effect. The CLI and the admin UI only display this decision. */
-public enum DeliveryVerdict {
-    /** Every instance uses the change, and there is at least one. */
-    APPLIED,
-    /** Every connected instance uses the change. The others are probably no longer running. */
-    APPLIED_WHERE_CONNECTED,
-    /** An instance has not acknowledged the change, is denied, or may be about to reconnect. */
-    PENDING,
-    /** An instance may still use something built from the previous value, and can confirm the change later. */
-    UNCONFIRMED,
-    /** An instance rejects the change, needs a restart, or uses another value. */
-    NOT_APPLIED,
-    NO_INSTANCES,
-    /** One of the keys has changed again. */
-    SUPERSEDED;
-
+/** Decides whether a change is in effect. */
+public final class DeliveryVerdict {
     /** A client that disconnected this recently may be reconnecting to another server. */
     private static final long RECONNECT_MS = 30_000;
+
+    private DeliveryVerdict() {}
 
     /**
      * @param denied whether a subscriber may not read its keys. It then keeps running on its previous values, but cannot
      *     connect
      * @param complete false if running instances may be missing from the report
      */
-    public static DeliveryVerdict of(
-            DeliveryReport report, Predicate<ConfigSubscriber> denied, boolean complete, long nowMs) {
+    public static Verdict of(DeliveryReport report, Predicate<ConfigSubscriber> denied, boolean complete, long nowMs) {
         Set<List<String>> connected = report.clients().stream()
                 .filter(client -> client.state() != DeliveryState.OFFLINE)
                 .map(DeliveryVerdict::name)
@@ -47,17 +34,17 @@ public enum DeliveryVerdict {
                 || offline.stream().anyMatch(client -> client.lostToChange() && !connected.contains(name(client)))
                 || offline.stream()
                         .anyMatch(client -> nowMs - client.sinceMs() < RECONNECT_MS || isDenied(client, denied))) {
-            return PENDING;
+            return Verdict.PENDING;
         } else if (report.clients().stream().anyMatch(DeliveryVerdict::usesOtherValue)) {
-            return NOT_APPLIED;
+            return Verdict.NOT_APPLIED;
         } else if (!complete) {
-            return PENDING;
+            return Verdict.PENDING;
         } else if (connected.isEmpty()) {
-            return NO_INSTANCES;
+            return Verdict.NO_INSTANCES;
         } else if (report.count(DeliveryState.UNCONFIRMED) > 0) {
-            return UNCONFIRMED;
+            return Verdict.UNCONFIRMED;
         }
-        return offline.isEmpty() ? APPLIED : APPLIED_WHERE_CONNECTED;
+        return offline.isEmpty() ? Verdict.APPLIED : Verdict.APPLIED_WHERE_CONNECTED;
     }
 
     private static boolean isDenied(ClientStatus client, Predicate<ConfigSubscriber> denied) {
@@ -74,9 +61,5 @@ public enum DeliveryVerdict {
     private static List<String> name(ClientStatus client) {
         ConfigSubscriber subscriber = client.known().subscriber();
         return List.of(subscriber.application(), subscriber.instance(), subscriber.prefix());
-    }
-
-    public String externalName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
 import io.latchkey.server.delivery.SubscriberPresence;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,8 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.protocol.HealthReport;
-import io.latchkey.server.rollout.RolloutEvent.Cause;
+import io.latchkey.server.api.rollout.OnCrash;
+import io.latchkey.server.api.rollout.RolloutEvent.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +89,7 @@ record Harm(
     }
 
     private static boolean wasCrashing(String application, Coverage coverage) {
-        return coverage.of(application).onCrash() != Treatment.OnCrash.ROLLBACK;
+        return coverage.of(application).onCrash() != OnCrash.ROLLBACK;
     }
 
     /** Exits that look clean are a crash loop if only canaries exit, and none survives. Short jobs exit either way. */

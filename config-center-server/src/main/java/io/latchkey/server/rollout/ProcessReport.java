@@ -2,6 +2,7 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
+import io.latchkey.server.api.rollout.EnumNames;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.GrayRelease;

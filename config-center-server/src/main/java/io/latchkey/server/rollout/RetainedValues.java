@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.delivery.GrayRelease;

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.security.authz.RequestAttribution;
@@ -103,6 +105,15 @@ public record Rollout(
         return state() == RolloutState.PAUSED
                 && cause != null
                 && (cause.isHarm() || cause == RolloutEvent.Cause.NO_EVIDENCE);
+    }
+
+    /** Returns whether it has paused before its first step only because no instance was connected. */
+    public boolean lacksInstances() {
+        return isPausedUnproven()
+                && step() == 0
+                && latest().total() == 0
+                && canaries.coverage().blocking().isEmpty()
+                && !spec.plan().allowUnverified();
     }
 
     /** See {@link Coverage#unverified}. */

@@ -1,5 +1,8 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutEvent.Transition;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.Revision;
@@ -8,7 +11,6 @@ import io.latchkey.server.config.write.NamespaceReset;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
-import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.change.ConfigChange;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.common.ActiveAlerts;

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayRelease;

@@ -1,8 +1,10 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutEvent.Transition;
 import io.latchkey.server.api.webhook.WebhookPayload;
-import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.server.webhook.EventType;
 import io.latchkey.server.webhook.WebhookEvent;
 import io.latchkey.server.webhook.WebhookEventSource;

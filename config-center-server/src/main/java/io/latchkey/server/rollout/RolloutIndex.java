@@ -1,5 +1,8 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.monitoring.MetricsReport;

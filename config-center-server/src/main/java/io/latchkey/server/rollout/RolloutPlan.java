@@ -1,7 +1,8 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.config.PublicationPlan;
 import io.latchkey.server.config.RolloutSettings;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,13 +26,6 @@ public record RolloutPlan(
         @Nullable Instant at,
         List<String> exclude,
         boolean allowUnverified) {
-    public static final String STEPS = "steps";
-    public static final String HOLD_MS = "holdMs";
-    public static final String ON_HARM = "onHarm";
-    public static final String AT = "at";
-    public static final String EXCLUDE = "exclude";
-    public static final String ALLOW_UNVERIFIED = "allowUnverified";
-
     public static final int HOLD_MS_DEFAULT = 300_000;
     private static final Duration SCHEDULE_MAX = Duration.ofDays(366);
 
@@ -56,24 +50,24 @@ public record RolloutPlan(
 
     /** Reads the result of {@link #json}. A stored plan stays readable if the limits for new plans change. */
     static RolloutPlan decode(JsonObject json) {
-        String at = json.getString(AT);
+        String at = json.getString("at");
         return new RolloutPlan(
-                RolloutStore.strings(json, STEPS).stream()
+                RolloutStore.strings(json, "steps").stream()
                         .map(RolloutStep::decode)
                         .toList(),
-                json.getInteger(HOLD_MS),
-                json.getString(ON_HARM).equals("pause"),
+                json.getInteger("holdMs"),
+                json.getString("onHarm").equals("pause"),
                 at == null ? null : Instant.parse(at),
-                RolloutStore.strings(json, EXCLUDE),
-                json.getBoolean(ALLOW_UNVERIFIED, false));
+                RolloutStore.strings(json, "exclude"),
+                json.getBoolean("allowUnverified", false));
     }
 
     public boolean hasGate() {
         return steps.contains(RolloutStep.GATE);
     }
 
-    RolloutPlan startingNow() {
-        return new RolloutPlan(steps, holdMs, pauseOnHarm, null, exclude, allowUnverified);
+    RolloutPlan startingAt(@Nullable Instant time) {
+        return new RolloutPlan(steps, holdMs, pauseOnHarm, time, exclude, allowUnverified);
     }
 
     /** Returns why the plan cannot be accepted at this time, or null if it can. */
@@ -85,19 +79,18 @@ public record RolloutPlan(
                         + now;
     }
 
+    public PublicationPlan message() {
+        return new PublicationPlan(
+                steps.stream().map(RolloutStep::toString).toList(),
+                holdMs,
+                pauseOnHarm ? "pause" : "rollback",
+                at == null ? null : at.toString(),
+                exclude.isEmpty() ? null : exclude,
+                allowUnverified ? true : null);
+    }
+
+    /** Returns the stored form, which has the fields of the message. */
     public JsonObject json() {
-        JsonObject json = new JsonObject()
-                .put(
-                        STEPS,
-                        new JsonArray(steps.stream().map(RolloutStep::toString).toList()))
-                .put(HOLD_MS, holdMs)
-                .put(ON_HARM, pauseOnHarm ? "pause" : "rollback");
-        if (!exclude.isEmpty()) {
-            json.put(EXCLUDE, new JsonArray(exclude));
-        }
-        if (allowUnverified) {
-            json.put(ALLOW_UNVERIFIED, true);
-        }
-        return at == null ? json : json.put(AT, at.toString());
+        return new JsonObject(MessageType.members(message()));
     }
 }

@@ -1,10 +1,10 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.Reach;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,22 +45,18 @@ public final class RolloutReach {
         }
     }
 
-    public JsonObject json() {
+    public Reach message() {
         int total = instances.values().stream().mapToInt(Set::size).sum();
-        JsonArray steps = new JsonArray();
+        List<Reach.Step> steps = new ArrayList<>();
         Map<String, Integer> selected = new HashMap<>();
         for (RolloutStep step : plan.steps()) {
             if (!step.isGate()) {
                 selected = StepSizes.targets(step, candidates(step, selected));
-                steps.add(json(step, selected));
+                steps.add(describe(step, selected));
             }
         }
-        return new JsonObject()
-                .put("total", total)
-                .put(
-                        "firstStepReachesAll",
-                        total > 0 && !steps.isEmpty() && steps.getJsonObject(0).getInteger("instances") == total)
-                .put("steps", steps);
+        return new Reach(
+                total, total > 0 && !steps.isEmpty() && steps.getFirst().instances() == total, steps);
     }
 
     private List<StepSizes.Application> candidates(RolloutStep step, Map<String, Integer> selected) {
@@ -74,17 +70,13 @@ public final class RolloutReach {
                 .toList();
     }
 
-    private JsonObject json(RolloutStep step, Map<String, Integer> selected) {
-        JsonArray applications = new JsonArray();
-        instances.forEach((name, all) -> applications.add(new JsonObject()
-                .put("application", name)
-                .put("instances", selected.getOrDefault(name, 0))
-                .put("total", all.size())));
-        return new JsonObject()
-                .put("step", step.toString())
-                .put(
-                        "instances",
-                        selected.values().stream().mapToInt(Integer::intValue).sum())
-                .put("applications", applications);
+    private Reach.Step describe(RolloutStep step, Map<String, Integer> selected) {
+        List<Reach.Application> applications = new ArrayList<>();
+        instances.forEach((name, all) ->
+                applications.add(new Reach.Application(name, selected.getOrDefault(name, 0), all.size())));
+        return new Reach.Step(
+                step.toString(),
+                selected.values().stream().mapToInt(Integer::intValue).sum(),
+                applications);
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.effect.EndedRollout;
 import io.latchkey.server.config.effect.PendingChange;

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -104,8 +106,6 @@ public record RolloutRetry(String namespace, int number, boolean overwrite, long
                 && Objects.requireNonNull(plan.at()).isAfter(now)) {
             return plan;
         }
-        return plan.steps().isEmpty()
-                ? RolloutPlan.decode(plan.json().put(RolloutPlan.AT, now.toString()))
-                : plan.startingNow();
+        return plan.steps().isEmpty() ? plan.startingAt(now) : plan.startingAt(null);
     }
 }

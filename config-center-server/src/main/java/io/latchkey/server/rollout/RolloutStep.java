@@ -1,8 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.StepSyntax;
 import io.latchkey.server.delivery.GrayTargeting;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** One step: a number of instances, a percentage of the connected instances, or a gate. */
 public record RolloutStep(int amount, boolean percentage) {
@@ -11,30 +10,8 @@ public record RolloutStep(int amount, boolean percentage) {
     /** Pauses the rollout until a user resumes it. It selects no further instances. */
     static final RolloutStep GATE = new RolloutStep(0, false);
 
-    private static final Pattern SYNTAX = Pattern.compile("([1-9]\\d{0,5})(%?)");
-
-    /** @throws IllegalArgumentException if the text is not a step */
-    public static RolloutStep parse(String text) {
-        if (text.equals("all")) {
-            return ALL;
-        } else if (text.equals("gate")) {
-            return GATE;
-        }
-        Matcher parts = SYNTAX.matcher(text);
-        if (parts.matches()) {
-            RolloutStep step = new RolloutStep(
-                    Integer.parseInt(parts.group(1)), !parts.group(2).isEmpty());
-            if (!step.percentage || step.amount <= GrayTargeting.ALL) {
-                return step;
-            }
-        }
-        throw new IllegalArgumentException(
-                "a step must be a number of instances, a percentage from 1% to 100%, 'gate' or 'all', but is '" + text
-                        + "'");
-    }
-
-    /** Reads the result of {@link #toString}. */
-    static RolloutStep decode(String text) {
+    /** Reads a step that {@link StepSyntax} has accepted. */
+    public static RolloutStep decode(String text) {
         return text.equals("all")
                 ? ALL
                 : text.equals("gate")

@@ -1,5 +1,10 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -161,7 +166,7 @@ public record RolloutStore(DataTree tree, String namespace) {
                 .put(
                         "events",
                         new JsonArray(rollout.events().stream()
-                                .map(RolloutEvent::json)
+                                .map(RolloutStore::json)
                                 .toList()));
         if (!canaries.coverage().equals(Coverage.NONE)) {
             json.put("coverage", canaries.coverage().json());
@@ -179,6 +184,12 @@ public record RolloutStore(DataTree tree, String namespace) {
 
     private static String retainedField(JsonObject record) {
         return EnumNames.of(RolloutState.CANCELLED).equals(record.getString("state")) ? "cancelledValues" : "retained";
+    }
+
+    private static JsonObject json(RolloutEvent event) {
+        Map<String, @Nullable Object> fields = MessageType.members(event);
+        fields.replaceAll((name, value) -> value instanceof Enum<?> ? value.toString() : value);
+        return new JsonObject(fields);
     }
 
     private static JsonObject json(RolloutSpec.Key key) {
@@ -218,7 +229,9 @@ public record RolloutStore(DataTree tree, String namespace) {
                 json.getInteger("gray"),
                 json.getInteger("release"),
                 canaries,
-                objects(json, "events").map(RolloutEvent::parse).toList(),
+                objects(json, "events")
+                        .map(event -> MessageReader.response(event.getMap(), RolloutEvent.class))
+                        .toList(),
                 json.getInteger("eventCount"),
                 strings(json, retainedField(json)));
     }

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;

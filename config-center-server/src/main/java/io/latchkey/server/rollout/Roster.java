@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.EnumNames;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.HashMap;

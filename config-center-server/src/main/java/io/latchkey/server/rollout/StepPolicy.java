@@ -1,9 +1,11 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutEvent.Cause;
+import io.latchkey.server.api.rollout.RolloutEvent.Transition;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.delivery.GrayTargeting;
 import io.latchkey.server.rollout.ProcessReport.Status;
-import io.latchkey.server.rollout.RolloutEvent.Cause;
-import io.latchkey.server.rollout.RolloutEvent.Transition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.OnCrash;
+
 /**
  * How a rollout treats one application.
  *
@@ -12,14 +14,6 @@ public record Treatment(boolean required, OnCrash onCrash) {
 
     /** An application that was already crashing. Its crash says little about the values, so a user must judge it. */
     static final Treatment CRASHING = new Treatment(false, OnCrash.PAUSE);
-
-    /** What the crash of a canary does. */
-    public enum OnCrash {
-        ROLLBACK,
-        /** Applies only to a process that started with the values. */
-        PAUSE,
-        IGNORE
-    }
 
     /** Returns the treatment after a user has resumed a pause that the application caused. */
     Treatment excused() {

@@ -1,8 +1,11 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.api.rollout.EnumNames;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutEvent.Transition;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.zab.tree.Submission.Note;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,31 +56,26 @@ public enum UserAction {
                             + advice(rollout));
         }
         String author = note.author().isBlank() ? "anonymous" : note.author();
-        RolloutEvent event = RolloutEvent.of(
-                        this == RESUME && rollout.isScheduled() ? Transition.SCHEDULED : type,
-                        nowMs,
-                        rollout.step(),
-                        summary(author))
-                .withAuthor(author)
-                .withReason("", note.comment());
+        boolean unproven = this == RESUME && rollout.isPausedUnproven();
+        // If a resume passed the step, any writer could skip every hold by running one instance that never responds.
+        Transition next = this == RESUME && rollout.isScheduled()
+                ? Transition.SCHEDULED
+                : unproven && rollout.step() > 0 ? Transition.REPEATED : type;
+        RolloutEvent event =
+                RolloutEvent.requested(next, nowMs, rollout.step(), author).withReason("", note.comment());
         if (this == REPEAT) {
             // Otherwise a later resume, for example at a gate, would waive the suspects of this pause.
             return rollout.after(event).withCanaries(rollout.canaries().withSuspects(List.of()));
-        } else if (event.type() != Transition.RESUMED) {
+        } else if (this != RESUME || rollout.isScheduled()) {
             return rollout.after(event);
         }
         Canaries canaries = rollout.canaries().waivingSuspects();
-        if (!rollout.isPausedUnproven()) {
-            return rollout.after(event.withCause(rollout.latest().cause())).withCanaries(canaries);
-        }
-        // If this passed the step, any writer could skip every hold by running one instance that never responds.
-        return rollout.after(rollout.step() == 0 ? event : event.as(Transition.REPEATED))
-                .withCanaries(canaries)
-                .withCoverage(canaries.coverage().afterResume(canaries.rosters().isEmpty()));
-    }
-
-    static String summary(String author) {
-        return "requested by " + author;
+        return unproven
+                ? rollout.after(event)
+                        .withCanaries(canaries)
+                        .withCoverage(canaries.coverage()
+                                .afterResume(canaries.rosters().isEmpty()))
+                : rollout.after(event.withCause(rollout.latest().cause())).withCanaries(canaries);
     }
 
     private static String advice(Rollout rollout) {

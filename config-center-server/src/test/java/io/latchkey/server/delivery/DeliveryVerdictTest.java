@@ -5,6 +5,7 @@ import static io.latchkey.server.delivery.DeliveryState.OFFLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.DeliveryRemark;
+import io.latchkey.server.api.delivery.Verdict;
 import io.latchkey.server.delivery.DeliveryReport.ClientStatus;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ class DeliveryVerdictTest {
                 false);
     }
 
-    private static DeliveryVerdict verdict(boolean complete, ClientStatus... clients) {
+    private static Verdict verdict(boolean complete, ClientStatus... clients) {
         return DeliveryVerdict.of(
                 new DeliveryReport(List.of(clients), List.of()),
                 subscriber -> subscriber.labels().containsKey(DENIED),
@@ -39,22 +40,22 @@ class DeliveryVerdictTest {
                 NOW_MS);
     }
 
-    private static DeliveryVerdict withApplied(ClientStatus other) {
+    private static Verdict withApplied(ClientStatus other) {
         return verdict(true, instance("a", APPLIED, 0), other);
     }
 
     @Test
     void success_needs_a_connected_instance() {
-        assertThat(verdict(true)).isEqualTo(DeliveryVerdict.NO_INSTANCES);
-        assertThat(verdict(true, instance("a", OFFLINE, 60_000))).isEqualTo(DeliveryVerdict.NO_INSTANCES);
-        assertThat(verdict(true, instance("a", APPLIED, 0))).isEqualTo(DeliveryVerdict.APPLIED);
+        assertThat(verdict(true)).isEqualTo(Verdict.NO_INSTANCES);
+        assertThat(verdict(true, instance("a", OFFLINE, 60_000))).isEqualTo(Verdict.NO_INSTANCES);
+        assertThat(verdict(true, instance("a", APPLIED, 0))).isEqualTo(Verdict.APPLIED);
     }
 
     @Test
     void an_offline_instance_counts_while_it_may_reconnect_or_is_denied() {
-        assertThat(withApplied(instance("b", OFFLINE, 29_999))).isEqualTo(DeliveryVerdict.PENDING);
-        assertThat(withApplied(instance("b", OFFLINE, 30_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
-        assertThat(withApplied(instance("b", OFFLINE, 60_000, DENIED))).isEqualTo(DeliveryVerdict.PENDING);
+        assertThat(withApplied(instance("b", OFFLINE, 29_999))).isEqualTo(Verdict.PENDING);
+        assertThat(withApplied(instance("b", OFFLINE, 30_000))).isEqualTo(Verdict.APPLIED_WHERE_CONNECTED);
+        assertThat(withApplied(instance("b", OFFLINE, 60_000, DENIED))).isEqualTo(Verdict.PENDING);
     }
 
     /** Returns the status of an instance that went offline at 50 s, for version 2 with zxid 7. */
@@ -91,20 +92,20 @@ class DeliveryVerdictTest {
     void an_instance_that_the_change_may_have_crashed_keeps_counting() {
         DeliveryRemark refusal = new DeliveryRemark("pool", 2, DeliveryRemark.Kind.REFUSED, "invalid");
 
-        assertThat(withApplied(lost(6, 49_000))).isEqualTo(DeliveryVerdict.PENDING);
-        assertThat(withApplied(lost(7, 49_000, refusal))).isEqualTo(DeliveryVerdict.PENDING);
-        assertThat(withApplied(lost(7, 49_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
-        assertThat(withApplied(lost(6, 51_000))).isEqualTo(DeliveryVerdict.APPLIED_WHERE_CONNECTED);
+        assertThat(withApplied(lost(6, 49_000))).isEqualTo(Verdict.PENDING);
+        assertThat(withApplied(lost(7, 49_000, refusal))).isEqualTo(Verdict.PENDING);
+        assertThat(withApplied(lost(7, 49_000))).isEqualTo(Verdict.APPLIED_WHERE_CONNECTED);
+        assertThat(withApplied(lost(6, 51_000))).isEqualTo(Verdict.APPLIED_WHERE_CONNECTED);
     }
 
     @Test
     void the_revoked_identity_of_a_connected_instance_is_ignored() {
-        assertThat(withApplied(instance("a", OFFLINE, 0, DENIED))).isEqualTo(DeliveryVerdict.APPLIED);
+        assertThat(withApplied(instance("a", OFFLINE, 0, DENIED))).isEqualTo(Verdict.APPLIED);
     }
 
     @Test
     void an_incomplete_report_can_only_prove_a_failure() {
-        assertThat(verdict(false, instance("a", APPLIED, 0))).isEqualTo(DeliveryVerdict.PENDING);
-        assertThat(verdict(false, instance("a", DeliveryState.RESTART, 0))).isEqualTo(DeliveryVerdict.NOT_APPLIED);
+        assertThat(verdict(false, instance("a", APPLIED, 0))).isEqualTo(Verdict.PENDING);
+        assertThat(verdict(false, instance("a", DeliveryState.RESTART, 0))).isEqualTo(Verdict.NOT_APPLIED);
     }
 }

@@ -2,6 +2,7 @@ package io.latchkey.server.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.zab.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;

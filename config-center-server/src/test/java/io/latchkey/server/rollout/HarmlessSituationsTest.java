@@ -3,6 +3,8 @@ package io.latchkey.server.rollout;
 import static io.latchkey.server.rollout.SimulatedRollout.NEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.WriteCondition;

@@ -4,6 +4,7 @@ import static io.latchkey.server.rollout.SimulatedRollout.KEY;
 import static io.latchkey.server.rollout.SimulatedRollout.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.WriteCondition;
@@ -211,7 +212,7 @@ class KeySchedulesTest {
         ConfigKey banner = new ConfigKey("shop", "banner");
         schedule(banner, "sale", 10, "");
         List<KeyWrite> deletion = List.of(new KeyWrite(banner, null, WriteCondition.NONE));
-        RolloutPlan now = shop.plan("1,all", false, Duration.ofMinutes(1)).startingNow();
+        RolloutPlan now = shop.plan("1,all", false, Duration.ofMinutes(1)).startingAt(null);
 
         assertThat(shop.commit(new RolloutWrite.Create("shop", deletion, now, shop.wallMs())))
                 .isFalse();

@@ -4,12 +4,13 @@ import static io.latchkey.server.rollout.SimulatedRollout.HOLD_MS;
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.OnCrash;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.rollout.SimulatedRollout.Instance;
 import io.latchkey.server.rollout.SimulatedRollout.Reaction;
-import io.latchkey.server.rollout.Treatment.OnCrash;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -5,7 +5,8 @@ import static io.latchkey.server.rollout.SimulatedRollout.NEW;
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.rollout.RolloutEvent.Cause;
+import io.latchkey.server.api.rollout.RolloutEvent.Cause;
+import io.latchkey.server.api.rollout.RolloutState;
 import org.junit.jupiter.api.Test;
 
 /** Gates, and the actions that skip or repeat a step. */

@@ -7,12 +7,14 @@ import static io.latchkey.server.rollout.SimulatedRollout.OLD;
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutEvent.Cause;
+import io.latchkey.server.api.rollout.RolloutEvent.Transition;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HttpSubscribers;
-import io.latchkey.server.rollout.RolloutEvent.Cause;
-import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.server.rollout.SimulatedRollout.Instance;
 import io.latchkey.server.rollout.SimulatedRollout.Reaction;
 import java.time.Duration;

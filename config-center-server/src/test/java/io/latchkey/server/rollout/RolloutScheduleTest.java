@@ -4,6 +4,8 @@ import static io.latchkey.server.rollout.SimulatedRollout.HOLD_MS;
 import static io.latchkey.server.rollout.SimulatedRollout.NEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.zab.testing.Seeds;
 import java.util.ArrayList;

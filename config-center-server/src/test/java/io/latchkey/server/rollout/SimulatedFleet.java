@@ -2,6 +2,8 @@ package io.latchkey.server.rollout;
 
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.rollout.SimulatedRollout.Instance;

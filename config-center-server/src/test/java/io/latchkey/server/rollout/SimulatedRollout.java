@@ -3,6 +3,8 @@ package io.latchkey.server.rollout;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.HealthReport;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;

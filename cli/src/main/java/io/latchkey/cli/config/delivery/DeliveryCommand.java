@@ -8,6 +8,9 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.delivery.Delivery;
+import io.latchkey.server.api.delivery.DeliveryClient;
+import io.latchkey.server.api.delivery.DeliveryCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +69,8 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** Describes the subscribers that cannot acknowledge, if there are any. */
-    static Optional<String> anonymousNote(JsonNode report) {
-        int count = report.path("anonymous").asInt();
+    static Optional<String> anonymousNote(Delivery report) {
+        int count = report.anonymous();
         return count == 0
                 ? Optional.empty()
                 : Optional.of(count + (count == 1 ? " subscriber" : " subscribers")
@@ -75,18 +78,13 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** Returns a warning for each key that connected applications have not read. */
-    static List<String> unreadWarnings(JsonNode report) {
+    static List<String> unreadWarnings(Delivery report) {
         Map<String, Integer> applications = new TreeMap<>();
         int connected = 0;
-        for (JsonNode client : report.path("clients")) {
-            if (!client.path("state").asText().equals("offline")) {
+        for (DeliveryClient client : report.clients()) {
+            if (!client.state().equals("offline")) {
                 connected++;
-                client.path("unread")
-                        .forEach(each -> applications.merge(
-                                each.path("key").asText() + ": "
-                                        + each.path("reason").asText(),
-                                1,
-                                Integer::sum));
+                client.unread().forEach(each -> applications.merge(each.key() + ": " + each.reason(), 1, Integer::sum));
             }
         }
         String total = " of " + connected + (connected == 1 ? " instance)" : " instances)");
@@ -96,13 +94,14 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** Returns the query for the report that follows this one. */
-    static String next(JsonNode report, int waitMs) {
-        return "&known=" + report.path("revision").asText() + "&waitMs=" + waitMs;
+    static String next(Delivery report, int waitMs) {
+        return "&known=" + report.revision() + "&waitMs=" + waitMs;
     }
 
     private CommandResult report() throws InterruptedException {
         String path = KeyName.parsePrefix(namespace).namespaceApiPath();
-        JsonNode report = client().get(path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + shownRevision);
+        Delivery report =
+                client().get(path + "/delivery?" + (zxid == 0 ? "" : "zxid=" + zxid) + shownRevision, Delivery.class);
         shownRevision = next(report, POLL_MS);
         if (asJson()) {
             return new CommandResult(report, List.of());
@@ -128,60 +127,59 @@ public final class DeliveryCommand extends ApiCommand {
         }
     }
 
-    private static List<String> lines(JsonNode report) {
-        String keys = report.path("keys")
-                .valueStream()
-                .map(key -> key.path("key").asText() + " version "
-                        + key.path("version").asText())
+    private static List<String> lines(Delivery report) {
+        String keys = report.keys().stream()
+                .map(key -> key.key() + " version " + key.version())
                 .collect(Collectors.joining(", "));
+        Delivery.Origin last = report.last();
+        DeliveryCounts counts = report.counts();
         List<String> lines = new ArrayList<>();
         lines.add(
-                keys.isEmpty()
+                last == null
                         ? "no changes yet"
-                        : keys + ", " + Table.time(report.path("timeMs")) + " by "
-                                + report.path("author").asText());
-        lines.add(report.path("applied").asText() + " applied, "
-                + report.path("pending").asText() + " pending, "
-                + report.path("refused").asText() + " refused, "
-                + report.path("offline").asText() + " offline"
-                + some(report, "unconfirmed", " unconfirmed")
-                + some(report, "gray", " with a gray value")
-                + some(report, "overridden", " overridden")
-                + some(report, "restart", " pending restart")
-                + latency(report.path("latencyMicros")));
+                        : keys + ", " + Table.optionalTime(last.timeMs()) + " by " + last.author());
+        lines.add(counts.applied() + " applied, " + counts.pending() + " pending, " + counts.refused() + " refused, "
+                + counts.offline() + " offline"
+                + some(counts.unconfirmed(), " unconfirmed")
+                + some(counts.gray(), " with a gray value")
+                + some(counts.overridden(), " overridden")
+                + some(counts.restart(), " pending restart")
+                + latency(report.latencyMicros()));
         anonymousNote(report).ifPresent(lines::add);
-        if (!report.path("clients").isEmpty()) {
-            boolean identified = report.path("clients")
-                    .valueStream()
-                    .anyMatch(client -> !client.path("identity").asText().isEmpty());
-            lines.addAll(Table.of("APPLICATION, INSTANCE, " + (identified ? "IDENTITY, " : "")
-                            + "ADDRESS, SERVER, LABELS, STATE")
-                    .with("LABELS", client -> labels(client, ","))
-                    .with("STATE", client -> stateWithReason(client) + gray(client))
-                    .rows(report.path("clients"))
-                    .lines());
+        if (!report.clients().isEmpty()) {
+            lines.addAll(table(report.clients()).lines());
             lines.addAll(unreadWarnings(report));
             addEarlierProblems(report, lines);
         }
         return lines;
     }
 
-    /** Formats the labels of a client or of a gray release's audience. */
-    static String labels(JsonNode of, String between) {
-        return of.path("labels").properties().stream()
-                .map(label -> label.getKey() + "=" + label.getValue().asText())
-                .collect(Collectors.joining(between));
+    private static Table table(List<DeliveryClient> clients) {
+        boolean identified =
+                clients.stream().anyMatch(client -> !client.identity().isEmpty());
+        Table table = new Table(
+                ("APPLICATION INSTANCE " + (identified ? "IDENTITY " : "") + "ADDRESS SERVER LABELS STATE").split(" "));
+        for (DeliveryClient client : clients) {
+            String labels =
+                    client.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+            List<String> cells = new ArrayList<>(List.of(client.application(), client.instance()));
+            if (identified) {
+                cells.add(client.identity());
+            }
+            cells.addAll(List.of(
+                    client.address(), String.valueOf(client.server()), labels, stateWithReason(client) + gray(client)));
+            table.row(cells.toArray(String[]::new));
+        }
+        return table;
     }
 
     /** Adds the problems left by earlier changes, so that they are not mistaken as resolved. */
-    private static void addEarlierProblems(JsonNode report, List<String> lines) {
+    private static void addEarlierProblems(Delivery report, List<String> lines) {
         Map<String, List<String>> clients = new TreeMap<>();
-        for (JsonNode client : report.path("clients")) {
-            for (JsonNode each : client.path("others")) {
-                String what =
-                        each.path("key").asText() + " " + each.path("reason").asText();
-                clients.computeIfAbsent(what, unknown -> new ArrayList<>())
-                        .add(client.path("instance").asText());
+        for (DeliveryClient client : report.clients()) {
+            for (DeliveryClient.Remark each : client.others()) {
+                String what = each.key() + " " + each.reason();
+                clients.computeIfAbsent(what, unknown -> new ArrayList<>()).add(client.instance());
             }
         }
         if (!clients.isEmpty()) {
@@ -190,53 +188,46 @@ public final class DeliveryCommand extends ApiCommand {
         }
     }
 
-    private static String some(JsonNode report, String state, String words) {
-        int count = report.path(state).asInt();
+    private static String some(int count, String words) {
         return count == 0 ? "" : ", " + count + words;
     }
 
     /** Lists the gray releases that give the client different values, for these or other keys. */
-    private static String gray(JsonNode client) {
-        String numbers = Table.joined(client.path("gray")).replace(", ", " and ");
-        return numbers.isEmpty() || !client.path("grayValues").isEmpty() ? "" : ", gray " + numbers;
+    private static String gray(DeliveryClient client) {
+        String numbers = client.gray().stream().map(String::valueOf).collect(Collectors.joining(" and "));
+        return numbers.isEmpty() || !client.grayValues().isEmpty() ? "" : ", gray " + numbers;
     }
 
-    private static String latency(JsonNode micros) {
-        return micros.path("max").asLong() == 0
-                ? ""
-                : "; 50% within " + millis(micros.path("p50")) + ", 99% within " + millis(micros.path("p99"));
+    private static String latency(Delivery.Latency micros) {
+        return micros.max() == 0 ? "" : "; 50% within " + millis(micros.p50()) + ", 99% within " + millis(micros.p99());
     }
 
-    private static String millis(JsonNode micros) {
-        return Math.max(1, micros.asLong() / 1_000) + " ms";
+    private static String millis(long micros) {
+        return Math.max(1, micros / 1_000) + " ms";
     }
 
     /** Returns a client's display name. */
-    public static String name(JsonNode client) {
-        String application = client.path("application").asText();
-        String instance = client.path("instance").asText();
+    public static String name(DeliveryClient client) {
+        String application = client.application();
+        String instance = client.instance();
         return application.equals(instance) ? instance : application + " (" + instance + ")";
     }
 
     /** Returns a client's state, with the reason if the change is not applied. */
-    public static String stateWithReason(JsonNode client) {
+    public static String stateWithReason(DeliveryClient client) {
         List<String> reasons = new ArrayList<>();
-        if (client.has("staleReason")) {
-            reasons.add(client.path("staleReason").asText());
+        if (!client.staleReason().isEmpty()) {
+            reasons.add(client.staleReason());
         }
-        if (client.path("incomplete").asBoolean() && client.path("refused").isEmpty()) {
+        if (client.incomplete() && client.refused().isEmpty()) {
             reasons.add("it rejects or ignores too many keys to report them all; fix those or restart it");
         }
-        client.path("refused")
-                .forEach(each -> reasons.add(
-                        each.path("key").asText() + " " + each.path("reason").asText()));
-        client.path("unconfirmed")
-                .forEach(each -> reasons.add(
-                        each.path("key").asText() + ": " + each.path("reason").asText()));
-        client.path("grayValues")
-                .forEach(each -> reasons.add(each.path("key").asText() + " has a different value from gray release "
-                        + each.path("release").asText()));
-        String state = client.path("state").asText();
+        client.refused().forEach(each -> reasons.add(each.key() + " " + each.reason()));
+        client.unconfirmed().forEach(each -> reasons.add(each.key() + ": " + each.reason()));
+        client.grayValues()
+                .forEach(
+                        each -> reasons.add(each.key() + " has a different value from gray release " + each.release()));
+        String state = client.state();
         return reasons.isEmpty() ? state : state + ": " + String.join("; ", reasons);
     }
 }

@@ -1,12 +1,13 @@
 package io.latchkey.cli.config.delivery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.delivery.Delivery;
+import io.latchkey.server.api.delivery.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,6 @@ public final class DeliveryWait {
     private static final int POLL_MS = 200;
 
     private static final int LISTED_MAX = 10;
-    private static final String APPLIED = "applied";
-    private static final String WHERE_CONNECTED = "applied-where-connected";
 
     @Option(
             names = "--wait",
@@ -69,15 +68,16 @@ public final class DeliveryWait {
         return CommandResult.NONE.with(exitCode);
     }
 
-    private JsonNode await(ApiClient client, AwaitedChange change, long deadline) throws InterruptedException {
+    private Delivery await(ApiClient client, AwaitedChange change, long deadline) throws InterruptedException {
         String path = change.target().namespaceApiPath() + "/delivery?";
         try {
-            JsonNode report = client.poll(path, change.query(), Duration.ZERO);
+            Delivery report = client.poll(path, change.query(), Duration.ZERO, Delivery.class);
             long left = deadline - System.nanoTime();
-            while (left > 0 && mayStillSucceed(report.path("verdict").asText())) {
+            while (left > 0 && mayStillSucceed(report.verdict())) {
                 String next = path + DeliveryCommand.next(report, POLL_MS);
                 report = client.awaitingNewToken(
-                        Duration.ofNanos(left), () -> client.poll(next, change.query(), Duration.ofMillis(POLL_MS)));
+                        Duration.ofNanos(left),
+                        () -> client.poll(next, change.query(), Duration.ofMillis(POLL_MS), Delivery.class));
                 left = deadline - System.nanoTime();
             }
             return report;
@@ -87,31 +87,31 @@ public final class DeliveryWait {
         }
     }
 
-    private boolean mayStillSucceed(String verdict) {
-        return verdict.equals("pending")
-                || verdict.equals("unconfirmed")
-                || (strict && verdict.equals(WHERE_CONNECTED));
+    private boolean mayStillSucceed(Verdict verdict) {
+        return verdict == Verdict.PENDING
+                || verdict == Verdict.UNCONFIRMED
+                || (strict && verdict == Verdict.APPLIED_WHERE_CONNECTED);
     }
 
-    private CommandResult outcome(AwaitedChange change, JsonNode report) {
+    private CommandResult outcome(AwaitedChange change, Delivery report) {
         List<String> notes = new ArrayList<>(DeliveryCommand.unreadWarnings(report));
         DeliveryCommand.anonymousNote(report).ifPresent(note -> notes.add("WARNING: " + note));
-        String verdict = report.path("verdict").asText();
-        int all = report.path("clients").size();
+        Verdict verdict = report.verdict();
+        int all = report.clients().size();
         String others = instancesWithout(report);
-        String count = report.path(APPLIED).asInt() + " of " + all + (all == 1 ? " instance has " : " instances have ")
+        String count = report.counts().applied() + " of " + all + (all == 1 ? " instance has " : " instances have ")
                 + change.what() + (others.isEmpty() ? "" : ": " + others);
-        if (verdict.equals(APPLIED) || (verdict.equals(WHERE_CONNECTED) && !strict)) {
+        if (verdict == Verdict.APPLIED || (verdict == Verdict.APPLIED_WHERE_CONNECTED && !strict)) {
             return new CommandResult(null, List.of(count), notes, ExitCode.OK);
         }
         notes.add("the change was published, but "
                 + switch (verdict) {
-                    case "no-instances" ->
+                    case NO_INSTANCES ->
                         all > 0
                                 ? "no instance is connected; " + count
                                 : "no instance is subscribed to " + change.target()
                                         + "; check the name, or omit --wait if none is running";
-                    case "superseded" ->
+                    case SUPERSEDED ->
                         "another change has replaced it; see: latchkey releases "
                                 + KeyName.shellQuote(change.target().namespace());
                     default ->
@@ -123,10 +123,9 @@ public final class DeliveryWait {
         return new CommandResult(null, List.of(), notes, ExitCode.FAILED);
     }
 
-    private static String instancesWithout(JsonNode report) {
-        List<String> lines = report.path("clients")
-                .valueStream()
-                .filter(client -> !client.path("state").asText().equals(APPLIED))
+    private static String instancesWithout(Delivery report) {
+        List<String> lines = report.clients().stream()
+                .filter(client -> !client.state().equals("applied"))
                 .map(client -> DeliveryCommand.name(client) + ": " + DeliveryCommand.stateWithReason(client))
                 .toList();
         return String.join("; ", lines.subList(0, Math.min(lines.size(), LISTED_MAX)))

@@ -8,6 +8,7 @@ import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.config.Audience;
 import io.latchkey.server.api.config.GrayOverview;
+import io.latchkey.server.api.delivery.DeliveryClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,8 +44,9 @@ public final class ListGrayCommand extends ApiCommand {
         for (JsonNode release : answer.path("gray")) {
             for (JsonNode client : release.path("clients")) {
                 if (!COUNTED.contains(client.path("state").asText())) {
-                    lines.add(release.path("number").asText() + ": " + DeliveryCommand.name(client) + ": "
-                            + DeliveryCommand.stateWithReason(client));
+                    lines.add(release.path("number").asText() + ": "
+                            + DeliveryCommand.name(Json.bind(client, DeliveryClient.class)) + ": "
+                            + DeliveryCommand.stateWithReason(Json.bind(client, DeliveryClient.class)));
                 }
             }
         }

@@ -135,7 +135,7 @@ public final class DraftsCommand extends CommandGroup {
             } else if (plan.areGiven()) {
                 query += "&plan="
                         + KeyName.encode(
-                                Json.tree(plan.applyTo(RolloutPlan.EMPTY).message())
+                                Json.tree(plan.applyTo(RolloutPlan.EMPTY).message(true))
                                         .toString());
             }
             if (companion != null) {
@@ -170,7 +170,9 @@ public final class DraftsCommand extends CommandGroup {
                         draft.author(),
                         draft.comment(),
                         draft.first() == null
-                                ? RolloutPlan.of(draft.plan()).describe()
+                                ? (draft.plan() == null
+                                        ? ""
+                                        : RolloutPlan.of(draft.plan()).describe())
                                 : ListGrayCommand.audience(draft.first().audience()),
                         state(draft),
                         draft.review().request());

@@ -27,6 +27,7 @@ import io.latchkey.cli.support.ValueOutput;
 import io.latchkey.server.api.config.Audience;
 import io.latchkey.server.api.config.EncodedValue;
 import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.delivery.DeliveryClient;
 import io.latchkey.server.api.gray.AudienceRequest;
 import io.latchkey.server.api.gray.GrayRequest;
 import io.latchkey.server.api.gray.PromotionRequest;
@@ -160,7 +161,9 @@ public final class GrayCommand extends CommandGroup {
             String clients = count + (count == 1 ? " instance " : " instances ");
             if (dryRun) {
                 List<String> lines = new ArrayList<>(List.of(clients + "would receive it:"));
-                answer.path("clients").forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
+                answer.path("clients")
+                        .forEach(client ->
+                                lines.add("  " + DeliveryCommand.name(Json.bind(client, DeliveryClient.class))));
                 return new CommandResult(answer, lines);
             }
             int number = answer.path("number").asInt();
@@ -220,10 +223,10 @@ public final class GrayCommand extends CommandGroup {
         private void warnAboutDropped(JsonNode before, JsonNode after) {
             Set<String> selected = after.path("clients")
                     .valueStream()
-                    .map(DeliveryCommand::name)
+                    .map(client -> DeliveryCommand.name(Json.bind(client, DeliveryClient.class)))
                     .collect(Collectors.toSet());
             List<String> dropped = connectedClients(before)
-                    .map(DeliveryCommand::name)
+                    .map(client -> DeliveryCommand.name(Json.bind(client, DeliveryClient.class)))
                     .filter(name -> !selected.contains(name))
                     .distinct()
                     .toList();
@@ -294,8 +297,10 @@ public final class GrayCommand extends CommandGroup {
             PromotionRequest body = new PromotionRequest(signature.attribution().signature(), Map.of(), force);
             connectedClients(currentStatus())
                     .filter(client -> client.path("state").asText().equals("refused"))
-                    .forEach(client -> printNote("WARNING: " + DeliveryCommand.name(client)
-                            + " has rejected this gray release (" + DeliveryCommand.stateWithReason(client) + ")"));
+                    .forEach(client ->
+                            printNote("WARNING: " + DeliveryCommand.name(Json.bind(client, DeliveryClient.class))
+                                    + " has rejected this gray release ("
+                                    + DeliveryCommand.stateWithReason(Json.bind(client, DeliveryClient.class)) + ")"));
             try {
                 ReleaseOutcome release = client().send("POST", path + "/promote", body, ReleaseOutcome.class);
                 ForceOption.printWarnings(release.warnings(), this::printNote);

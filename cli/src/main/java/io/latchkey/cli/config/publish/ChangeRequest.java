@@ -2,6 +2,7 @@ package io.latchkey.cli.config.publish;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.KeyChange;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,7 @@ record ChangeRequest(
         ObjectNode body = by.body();
         changes.stream().map(KeyChange::json).forEach(body.putArray("changes")::add);
         if (plan != null) {
-            body.putArray("steps"); // The server would take omitted steps from the namespace's plan.
-            body.setAll(plan.json());
+            body.setAll((ObjectNode) Json.tree(plan.message(false)));
         }
         return claim == 0 ? body : body.put("ifClaim", claim);
     }

@@ -6,6 +6,8 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.plan.PlanStep;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,18 +67,18 @@ record EmergencyWarnings(ApiClient client, ChangePlan plan, boolean dryRun, Cons
     private void checkRollouts() throws InterruptedException {
         for (Rollout listed : Rollout.list(client, plan.to())) {
             Set<String> keys = Set.copyOf(listed.keys());
-            if (!listed.isRetryable()
-                    || listed.state().equals("cancelled")
+            if (!listed.summary().retryable()
+                    || listed.summary().state() == RolloutState.CANCELLED
                     || plan.changes().stream().noneMatch(step -> keys.contains(step.key()))) {
                 continue;
             }
             List<String> repeated = listed.reload(client).keysWithValuesOf(plan.changes());
-            Rollout.Event end = listed.outcome();
+            RolloutEvent end = listed.outcome();
             if (!repeated.isEmpty()) {
                 // An instance's reason can quote the value.
                 warn("changing " + Table.abbreviate(repeated) + " repeats rollout " + listed.number() + ", which was "
-                        + listed.state().replace('-', ' ') + " (" + end.summary() + ")"
-                        + reason(end.cause().isEmpty() ? end.reason() : ""));
+                        + end.verb() + " (" + end.summary() + ")"
+                        + reason(end.cause() == null ? end.reason() : ""));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.server.api.rollout.ApplicationCoverage;
+import io.latchkey.server.api.rollout.RolloutStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,48 +17,43 @@ final class EvidenceReport {
     private final Set<String> warned = new HashSet<>();
     private List<String> shown = List.of();
 
-    /** Describes the applications of a rollout or a dry run, if the server reports them. */
-    static List<String> coverage(JsonNode response) {
+    /** @param started whether the first step has started, so that it is known which applications run steadily */
+    static List<String> coverage(List<ApplicationCoverage> applications, boolean started) {
         Map<String, List<String>> byLabel = new TreeMap<>(Comparator.reverseOrder());
-        for (JsonNode each : response.path("coverage")) {
-            byLabel.computeIfAbsent(label(each.path("role").asText()), any -> new ArrayList<>())
-                    .add(RolloutReport.application(each.path("application").asText()));
+        for (ApplicationCoverage each : applications) {
+            String label = each.required()
+                    ? started ? "observed" : "observed if running steadily"
+                    : switch (each.onCrash()) {
+                        case ROLLBACK -> "not waited for (a crash rolls back)";
+                        case PAUSE -> "not waited for (already crashing, so a crash only pauses)";
+                        case IGNORE -> "not waited for (a crash has no effect)";
+                    };
+            byLabel.computeIfAbsent(label, any -> new ArrayList<>()).add(RolloutReport.application(each.application()));
         }
         return byLabel.entrySet().stream()
                 .map(each -> "  " + each.getKey() + ": " + String.join(", ", each.getValue()))
                 .toList();
     }
 
-    private static String label(String role) {
-        return switch (role) {
-            case "required" -> "observed";
-            case "undecided" -> "observed if running steadily";
-            case "unsteady" -> "not waited for (not running steadily at the start)";
-            case "crashing", "still-crashing" -> "not waited for (already crashing)";
-            case "unobservable" -> "not observed (the clients cannot report their health)";
-            default -> "not waited for (" + role + ")";
-        };
-    }
-
     /** Returns the lines of the coverage that have changed since the previous call. */
-    List<String> changes(Rollout rollout) {
+    List<String> changes(RolloutStatus rollout) {
         List<String> before = shown;
-        shown = coverage(rollout.json());
+        shown = coverage(rollout.coverage(), rollout.summary().step() > 0);
         return shown.stream().filter(line -> !before.contains(line)).toList();
     }
 
-    List<String> warnings(Rollout rollout) {
+    List<String> warnings(RolloutStatus rollout) {
         List<String> lines = new ArrayList<>();
-        for (JsonNode each : rollout.json().path("unread")) {
-            String text = each.path("key").asText() + ": " + each.path("reason").asText();
+        for (RolloutStatus.Unread each : rollout.unread()) {
+            String text = each.key() + ": " + each.reason();
             if (isNew(text)) {
-                lines.add("WARNING: " + text + " (" + each.path("instances").asInt() + " of "
-                        + RmCommand.counted(rollout.selected(), "selected instance") + ")");
+                lines.add("WARNING: " + text + " (" + each.instances() + " of "
+                        + RmCommand.counted(rollout.counts().selected(), "selected instance") + ")");
             }
         }
-        for (Rollout.Instance each : rollout.instances()) {
-            if (each.selected() && each.reason().startsWith("overridden by ") && isNew(each.reason())) {
-                lines.add("WARNING: " + each.name() + " does not test all of the change: " + each.reason());
+        for (RolloutStatus.Instance each : rollout.instances()) {
+            if (each.selected() && each.overridden() && isNew(String.valueOf(each.reason()))) {
+                lines.add("WARNING: " + each.instance() + " does not test all of the change: " + each.reason());
             }
         }
         return lines;

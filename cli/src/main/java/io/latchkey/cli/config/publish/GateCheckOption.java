@@ -45,7 +45,7 @@ final class GateCheckOption {
         CommandJvmOptions.restoreVariables(shell);
         shell.environment().put("ROLLOUT_NAMESPACE", rollout.namespace());
         shell.environment().put("ROLLOUT_NUMBER", String.valueOf(rollout.number()));
-        shell.environment().put("ROLLOUT_STEP", String.valueOf(rollout.step()));
+        shell.environment().put("ROLLOUT_STEP", String.valueOf(rollout.summary().step()));
         shell.environment().put("ROLLOUT_CANARIES", RolloutReport.canaries(rollout));
         try {
             Process process = shell.start();

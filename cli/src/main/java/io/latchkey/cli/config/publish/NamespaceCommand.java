@@ -163,7 +163,7 @@ public final class NamespaceCommand extends KeyCommand {
     private NamespaceOptions changes(NamespaceOptions current, boolean overrides) {
         Optional<PublicationPlan> plan = steps.areGiven()
                 ? Optional.of(steps.applyTo(new NamespacePlan(current, false).ownPlan())
-                        .message())
+                        .message(true))
                 : noPlan && current.rolloutPlan() != null ? Optional.empty() : null;
         return new NamespaceOptions(
                 description,

@@ -1,9 +1,9 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.api.rollout.RolloutEvent;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -90,15 +90,13 @@ record PlanRoute(
             return this;
         }
         plan.claim().verify(publisher.client()); // The rollout may belong to a newer job.
-        ObjectNode body = publisher
-                .by()
-                .withComment("its keys were applied with other values")
-                .body();
+        Attribution by = publisher.by().withComment("its keys were applied with other values");
+        int version = active.summary().version();
         try {
-            publisher.client().sendJson("POST", active.apiPath() + "/abort", body.put("version", active.version()));
+            active.control(publisher.client(), "abort", by, version);
         } catch (CliException e) {
             Rollout now = e.exitCode() == ExitCode.CONFLICT ? active.reload(publisher.client()) : active;
-            if (now.version() == active.version()) {
+            if (now.summary().version() == version) {
                 throw e;
             } else if (now.release() != 0) {
                 throw new CliException(
@@ -127,9 +125,9 @@ record PlanRoute(
 
     /** Reports {@link Action#STOP}. */
     static CommandResult stoppedBy(Rollout paused) {
-        Rollout.Event pause = paused.outcome();
+        RolloutEvent pause = paused.outcome();
         return new CommandResult(
-                        paused.json(),
+                        paused.status(),
                         List.of(
                                 paused.namespace() + ": not changed, because rollout " + paused.number()
                                         + " is paused (" + pause.summary()

@@ -17,6 +17,7 @@ import io.latchkey.cli.support.ValueOutput;
 import io.latchkey.server.api.config.KeyVersion;
 import io.latchkey.server.api.config.ReleaseOutcome;
 import io.latchkey.server.api.config.WrittenKey;
+import io.latchkey.server.api.rollout.RolloutPreview;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -112,11 +113,12 @@ public record Publisher(
         ForceOption.printWarnings(response, notes);
         RolloutPlan plan = request.plan();
         if (plan != null) {
-            out.println(request.target().namespace() + ": would start a rollout ("
-                    + RolloutPlan.of(response).describe() + ")");
-            RolloutReport.reach(response).forEach(out::println);
-            EvidenceReport.coverage(response).forEach(out::println);
-            RolloutReport.reachWarning(response).forEach(notes);
+            RolloutPreview preview = Json.bind(response, RolloutPreview.class);
+            RolloutPlan accepted = RolloutPlan.of(preview.plan());
+            out.println(request.target().namespace() + ": would start a rollout (" + accepted.describe() + ")");
+            RolloutReport.reach(preview.reach()).forEach(out::println);
+            EvidenceReport.coverage(preview.coverage(), false).forEach(out::println);
+            RolloutReport.reachWarning(preview.reach(), accepted).forEach(notes);
         }
     }
 

@@ -1,71 +1,47 @@
 package io.latchkey.cli.config.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
-import java.time.Duration;
-import java.time.Instant;
+import io.latchkey.server.api.rollout.RolloutAction;
+import io.latchkey.server.api.rollout.RolloutEvent;
+import io.latchkey.server.api.rollout.RolloutList;
+import io.latchkey.server.api.rollout.RolloutState;
+import io.latchkey.server.api.rollout.RolloutStatus;
+import io.latchkey.server.api.rollout.RolloutSummary;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed view of a rollout or a scheduled release. Entries of a listing have no events, values or instances.
+ * A rollout or a scheduled release, as the server has reported it.
  *
- * @param json the server's response, which {@code -o json} prints unchanged
+ * @param detail null for an entry of a listing
  */
-public record Rollout(JsonNode json) {
-    /** A transition. Absent texts are empty, and {@code awaiting} marks a pause that ends automatically. */
-    record Event(
-            String type,
-            int step,
-            String summary,
-            String cause,
-            String reason,
-            int count,
-            List<String> instances,
-            boolean awaiting) {
-        static Event of(JsonNode json) {
-            return new Event(
-                    json.path("type").asText(),
-                    json.path("step").asInt(),
-                    json.path("summary").asText(),
-                    json.path("cause").asText(),
-                    json.path("reason").asText(),
-                    json.path("count").asInt(),
-                    texts(json.path("instances")),
-                    json.path("awaiting").asBoolean());
-        }
+public record Rollout(RolloutSummary summary, @Nullable RolloutStatus detail) {
+    Rollout(RolloutStatus status) {
+        this(status.summary(), status);
     }
 
-    /** An application with the counts of its connected instances. */
-    record Application(String name, int total, int selected, int applied, boolean excluded, boolean observable) {
-        static Application of(JsonNode json) {
-            return new Application(
-                    json.path("application").asText(),
-                    json.path("total").asInt(),
-                    json.path("selected").asInt(),
-                    json.path("applied").asInt(),
-                    json.path("excluded").asBoolean(),
-                    json.path("observable").asBoolean());
-        }
+    Rollout(JsonNode json) {
+        this(Json.bind(json, RolloutStatus.class));
     }
 
-    /** An instance that is connected or may still have the values. */
-    record Instance(String name, boolean selected, String state, String reason) {
-        static Instance of(JsonNode json) {
-            return new Instance(
-                    json.path("instance").asText(),
-                    json.path("selected").asBoolean(),
-                    json.path("state").asText(),
-                    json.path("reason").asText());
-        }
+    JsonNode json() {
+        return Json.tree(status());
+    }
+
+    /** Returns the rollout that a {@link RolloutFollower} has reported. */
+    static Rollout of(CommandResult outcome) {
+        return new Rollout((RolloutStatus) Objects.requireNonNull(outcome.message()));
     }
 
     /** Returns the rollout in progress, with its values, or null if there is none. */
@@ -93,171 +69,92 @@ public record Rollout(JsonNode json) {
 
     /** Lists the rollouts of a namespace, newest first. */
     static List<Rollout> list(ApiClient client, KeyName namespace) throws InterruptedException {
-        return client.get(namespace.namespaceApiPath() + "/rollouts")
-                .path("rollouts")
-                .valueStream()
-                .map(Rollout::new)
+        return client.get(namespace.namespaceApiPath() + "/rollouts", RolloutList.class).rollouts().stream()
+                .map(each -> new Rollout(each, null))
                 .toList();
     }
 
-    Rollout reload(ApiClient client) throws InterruptedException {
-        return new Rollout(client.get(apiPath()));
+    static Rollout get(ApiClient client, KeyName namespace, int number) throws InterruptedException {
+        return new Rollout(client.get(namespace.namespaceApiPath() + "/rollouts/" + number, RolloutStatus.class));
     }
 
-    static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+    Rollout reload(ApiClient client) throws InterruptedException {
+        return get(client, KeyName.parsePrefix(namespace()), number());
+    }
+
+    /** @param version the version that it must still have, or null for any */
+    Rollout control(ApiClient client, String action, Attribution by, @Nullable Integer version)
+            throws InterruptedException {
+        RolloutAction body = new RolloutAction(by.author(), by.comment(), version);
+        return new Rollout(client.send("POST", apiPath() + "/" + action, body, RolloutStatus.class));
+    }
+
+    RolloutStatus status() {
+        return Objects.requireNonNull(detail);
     }
 
     String namespace() {
-        return json.path("namespace").asText();
+        return summary.namespace();
     }
 
     int number() {
-        return json.path("number").asInt();
+        return summary.number();
     }
 
-    /** Returns the number of its transitions. */
-    int version() {
-        return json.path("version").asInt();
-    }
-
-    String state() {
-        return json.path("state").asText();
+    int release() {
+        return summary.release();
     }
 
     boolean isActive() {
-        return json.path("active").asBoolean();
+        return summary.active();
     }
 
     boolean isPaused() {
-        return state().equals("paused");
+        return summary.state() == RolloutState.PAUSED;
     }
 
     boolean isPausedByUser() {
-        return isPaused() && outcome().cause().isEmpty();
-    }
-
-    /** Returns whether it was created before its start time. The retry of a cancelled release can be due immediately. */
-    boolean startsLater() {
-        Instant at = plan().at();
-        return at != null && at.toEpochMilli() > json.at("/events/0/timeMs").asLong();
+        return isPaused() && outcome().cause() == null;
     }
 
     boolean hasStarted() {
-        return json.has("gray");
+        return summary.gray() != 0;
     }
 
     boolean isInProgress() {
         return isActive() && hasStarted();
     }
 
-    boolean isUnverified() {
-        return json.path("unverified").asBoolean();
-    }
-
     /** Returns the state as it is displayed. */
-    String status() {
-        return state() + (isUnverified() ? " (unverified)" : "");
-    }
-
-    /** Returns the applications that a resume excuses. */
-    List<String> blocking() {
-        return json.path("coverage")
-                .valueStream()
-                .filter(each -> each.path("blocking").asBoolean())
-                .map(each -> each.path("application").asText())
-                .toList();
-    }
-
-    boolean isRetryable() {
-        return json.path("retryable").asBoolean();
+    String label() {
+        return summary.state() + (summary.unverified() ? " (unverified)" : "");
     }
 
     RolloutPlan plan() {
-        return RolloutPlan.of(json);
-    }
-
-    /** Returns the current step, counted from 1, or 0 before the first. */
-    int step() {
-        return json.path("step").asInt();
-    }
-
-    @Nullable
-    Duration holdRemaining() {
-        return json.has("holdRemainingMs")
-                ? Duration.ofMillis(json.path("holdRemainingMs").asLong())
-                : null;
-    }
-
-    /** Returns the release that completed it, or 0. */
-    int release() {
-        return json.path("release").asInt();
+        return RolloutPlan.of(summary.plan());
     }
 
     /** Returns the keys that the user may read. */
     List<String> keys() {
-        return Table.texts(json.path("keys"), "key");
+        return summary.keys().stream().map(RolloutSummary.Key::key).toList();
     }
 
-    List<Event> events() {
-        return json.path("events").valueStream().map(Event::of).toList();
-    }
-
-    /** Returns whether it is paused or has ended. */
-    boolean hasOutcome() {
-        return json.has("outcome");
-    }
-
-    /** Returns the transition that paused or ended it, or an empty event. */
-    Event outcome() {
-        return Event.of(json.path("outcome"));
-    }
-
-    List<Application> applications() {
-        return json.path("applications").valueStream().map(Application::of).toList();
-    }
-
-    List<Instance> instances() {
-        return json.path("instances").valueStream().map(Instance::of).toList();
-    }
-
-    int total() {
-        return json.path("total").asInt();
-    }
-
-    int selected() {
-        return json.path("selected").asInt();
-    }
-
-    int applied() {
-        return json.path("applied").asInt();
-    }
-
-    int anonymous() {
-        return json.path("anonymous").asInt();
-    }
-
-    List<String> unobservable() {
-        return texts(json.path("unobservable"));
-    }
-
-    List<String> mayStillHaveValue() {
-        return texts(json.path("mayStillHaveValue"));
+    /** Returns the transition that paused or ended it. It must have one. */
+    RolloutEvent outcome() {
+        return Objects.requireNonNull(summary.outcome());
     }
 
     /** Returns whether it makes exactly these changes. */
     boolean delivers(List<ChangePlan.Step> changes) {
-        return json.path("changes").size() == changes.size()
+        return status().changes().size() == changes.size()
                 && keysWithValuesOf(changes).size() == changes.size();
     }
 
     /** Returns the keys to which it gives the same value as these changes. */
     List<String> keysWithValuesOf(List<ChangePlan.Step> changes) {
         Map<String, byte @Nullable []> values = new HashMap<>();
-        for (JsonNode change : json.path("changes")) {
-            JsonNode after = change.path("after");
-            values.put(change.path("key").asText(), after.hasNonNull("value") ? ValueFormatter.bytes(after) : null);
-        }
+        status().changes()
+                .forEach(change -> values.put(change.key(), change.after().bytes()));
         return changes.stream()
                 .filter(step -> values.containsKey(step.key()) && Arrays.equals(values.get(step.key()), step.value()))
                 .map(ChangePlan.Step::key)
@@ -279,7 +176,7 @@ public record Rollout(JsonNode json) {
 
     /** Describes it, such as {@code orders rollout 3 is running at step 1/3: pool.max}. */
     public String describe() {
-        return name() + " is " + status() + " at step " + step() + "/"
+        return name() + " is " + label() + " at step " + summary.step() + "/"
                 + plan().steps().size() + ": " + Table.abbreviate(keys());
     }
 }

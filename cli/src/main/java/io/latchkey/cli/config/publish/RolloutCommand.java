@@ -1,7 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.value.ForceOption;
@@ -13,8 +11,15 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.rollout.RetryRequest;
+import io.latchkey.server.api.rollout.RolloutAction;
+import io.latchkey.server.api.rollout.RolloutList;
+import io.latchkey.server.api.rollout.RolloutPreview;
+import io.latchkey.server.api.rollout.RolloutPromotion;
+import io.latchkey.server.api.rollout.RolloutStatus;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,14 +59,11 @@ public final class RolloutCommand extends CommandGroup {
     private static final String OUTCOME_CODES = "Exit codes: 0 completed or in progress, 9 ended without completing,"
             + " 10 paused, 1 failure, 2 usage error, 3 not found, 4 conflict, 5 no server reachable.";
 
-    private static String path(String namespace) {
-        return KeyName.parsePrefix(namespace).namespaceApiPath() + "/rollouts";
-    }
-
     /** Describes each active rollout and scheduled release, such as {@code rollout 3 (running)}. */
     static List<String> active(ApiClient client, KeyName namespace) throws InterruptedException {
         return Rollout.active(client, namespace).stream()
-                .map(rollout -> "rollout " + rollout.number() + " (" + rollout.state() + ")")
+                .map(rollout ->
+                        "rollout " + rollout.number() + " (" + rollout.summary().state() + ")")
                 .toList();
     }
 
@@ -72,12 +74,10 @@ public final class RolloutCommand extends CommandGroup {
             active(client, namespace).forEach(rollout -> notes.accept("WARNING: the restore would end " + rollout));
             return;
         }
-        ObjectNode body = run.attribution()
-                .withComment("the namespace was restored from a backup")
-                .body();
+        Attribution by = run.attribution().withComment("the namespace was restored from a backup");
         try {
             for (Rollout rollout : Rollout.active(client, namespace)) {
-                client.sendJson("POST", rollout.apiPath() + "/abort", body);
+                rollout.control(client, "abort", by, null);
                 notes.accept("WARNING: " + rollout.name()
                         + " is aborted and will not be published; see: latchkey rollout status "
                         + rollout.arguments());
@@ -104,9 +104,9 @@ public final class RolloutCommand extends CommandGroup {
         private @Nullable Integer number;
 
         /** A change that is still scheduled must not hide the outcome of the rollout that the user is watching. */
-        String pathToShow(ApiClient client) throws InterruptedException {
+        Rollout toShow(ApiClient client) throws InterruptedException {
             if (number != null) {
-                return path(namespace) + "/" + number;
+                return Rollout.get(client, KeyName.parsePrefix(namespace), number);
             }
             List<Rollout> all = list(client);
             return all.stream()
@@ -117,7 +117,7 @@ public final class RolloutCommand extends CommandGroup {
                             all,
                             Comparator.comparing(
                                     each -> Objects.requireNonNull(each.plan().at()))))
-                    .apiPath();
+                    .reload(client);
         }
 
         /**
@@ -128,7 +128,7 @@ public final class RolloutCommand extends CommandGroup {
          */
         String pathToChange(ApiClient client, boolean advances) throws InterruptedException {
             if (number != null) {
-                return path(namespace) + "/" + number;
+                return KeyName.parsePrefix(namespace).namespaceApiPath() + "/rollouts/" + number;
             }
             List<Rollout> all = list(client);
             Rollout chosen = all.stream()
@@ -164,7 +164,7 @@ public final class RolloutCommand extends CommandGroup {
             Consumer<CommandResult> print)
             throws InterruptedException {
         Consumer<String> notes = note -> print.accept(CommandResult.NONE.withNote(note));
-        Rollout rollout = new Rollout(client.get(namespace.namespaceApiPath() + "/rollouts/" + number));
+        Rollout rollout = Rollout.get(client, namespace, number);
         CommandResult outcome = new RolloutFollower(
                         client, new FollowOptions(delivery), new Attribution("", "", false), out, notes)
                 .report(rollout, true);
@@ -174,9 +174,9 @@ public final class RolloutCommand extends CommandGroup {
     }
 
     private static List<AwaitedChange> changesOf(CommandResult outcome) {
-        Rollout rollout = new Rollout(Objects.requireNonNull(outcome.json()));
-        return List.of(
-                AwaitedChange.ofResponse(KeyName.parsePrefix(rollout.namespace()), rollout.keys(), rollout.json()));
+        Rollout rollout = Rollout.of(outcome);
+        return List.of(AwaitedChange.ofReleases(
+                KeyName.parsePrefix(rollout.namespace()), rollout.keys(), List.of(rollout.release())));
     }
 
     /** A command that can print a rollout's progress until it pauses or ends. */
@@ -191,7 +191,7 @@ public final class RolloutCommand extends CommandGroup {
         final CommandResult awaitDelivery(CommandResult outcome) throws InterruptedException {
             if (following.delivery().timeout() != null
                     && outcome.exitCode() == ExitCode.OK
-                    && new Rollout(Objects.requireNonNull(outcome.json())).isActive()) {
+                    && Rollout.of(outcome).isActive()) {
                 return outcome.withNote("the change is scheduled, so it is not in effect yet")
                         .with(ExitCode.ROLLOUT_PAUSED);
             }
@@ -267,17 +267,19 @@ public final class RolloutCommand extends CommandGroup {
                     this::printNote);
             ChangeRequest request = new ChangeRequest(name, changes, requested);
             publisher.noteProperties(request);
-            return dryRun ? preview(publisher.preview(request)) : awaitDelivery(publisher.submit(request, detach));
+            return dryRun
+                    ? preview(Json.bind(publisher.preview(request), RolloutPreview.class))
+                    : awaitDelivery(publisher.submit(request, detach));
         }
 
-        private CommandResult preview(JsonNode response) {
-            ForceOption.printWarnings(response, this::printNote);
-            RolloutReport.reachWarning(response).forEach(this::printNote);
-            List<String> lines =
-                    new ArrayList<>(List.of(RolloutPlan.of(response).describe()));
-            lines.addAll(RolloutReport.reach(response));
-            lines.addAll(EvidenceReport.coverage(response));
-            if (response.path("reviewNeeded").asBoolean()) {
+        private CommandResult preview(RolloutPreview response) {
+            ForceOption.printWarnings(response.warnings(), this::printNote);
+            RolloutPlan accepted = RolloutPlan.of(response.plan());
+            RolloutReport.reachWarning(response.reach(), accepted).forEach(this::printNote);
+            List<String> lines = new ArrayList<>(List.of(accepted.describe()));
+            lines.addAll(RolloutReport.reach(response.reach()));
+            lines.addAll(EvidenceReport.coverage(response.coverage(), false));
+            if (response.reviewNeeded()) {
                 lines.add("the namespace requires a review; save drafts with this plan and get them approved");
             }
             lines.add("dry run: nothing was changed");
@@ -316,7 +318,7 @@ public final class RolloutCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             following.rejectIf(!follow, "requires --follow");
-            Rollout rollout = new Rollout(client().get(target.pathToShow(client())));
+            Rollout rollout = target.toShow(client());
             following.check().requireGate(rollout.plan());
             return awaitDelivery(follower(new Attribution("", "", false)).report(rollout, follow));
         }
@@ -332,13 +334,20 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode response = client().get(path(namespace));
-            Table table = Table.of("NUMBER, STATE, TIME=timeMs, AUTHOR, KEYS, PLAN, OUTCOME")
-                    .with("STATE", row -> new Rollout(row).status())
-                    .with("KEYS", row -> Table.abbreviate(new Rollout(row).keys()))
-                    .with("PLAN", row -> RolloutPlan.of(row).describe())
-                    .with("OUTCOME", row -> new Rollout(row).outcome().summary());
-            return new CommandResult(response, table.rows(response.path("rollouts")));
+            List<Rollout> all = Rollout.list(client(), KeyName.parsePrefix(namespace));
+            Table table = new Table("NUMBER", "STATE", "TIME", "AUTHOR", "KEYS", "PLAN", "OUTCOME");
+            for (Rollout each : all) {
+                table.row(
+                        String.valueOf(each.number()),
+                        each.label(),
+                        Table.time(each.summary().timeMs()),
+                        each.summary().author(),
+                        Table.abbreviate(each.keys()),
+                        each.plan().describe(),
+                        each.summary().outcome() == null ? "" : each.outcome().summary());
+            }
+            return new CommandResult(
+                    new RolloutList(all.stream().map(Rollout::summary).toList()), table);
         }
     }
 
@@ -357,15 +366,17 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected final CommandResult execute() throws InterruptedException {
-            Rollout rollout = new Rollout(client().sendJson(
+            Attribution by = signature.attribution();
+            Rollout rollout = new Rollout(client().send(
                             "POST",
                             target.pathToChange(client(), action.equals("resume")) + "/" + action,
-                            signature.attribution().body()));
-            String next = rollout.mayStillHaveValue().isEmpty()
+                            new RolloutAction(by.author(), by.comment(), null),
+                            RolloutStatus.class));
+            String next = rollout.status().mayStillHaveValue().isEmpty()
                     ? ""
                     : "; its instances revert to the published values, see: latchkey rollout status "
                             + rollout.arguments();
-            return new CommandResult(rollout.json(), rollout.name() + " " + rollout.status() + next);
+            return new CommandResult(rollout.status(), rollout.name() + " " + rollout.label() + next);
         }
     }
 
@@ -383,7 +394,7 @@ public final class RolloutCommand extends CommandGroup {
             name = "resume",
             description = {
                 "Resume a paused rollout, pass its gate, or schedule a paused scheduled release again.",
-                "After a manual pause, the hold restarts. After an automatic pause, the rollout continues without the missing evidence, as unverified. If the namespace requires rollouts, it skips no hold."
+                "After a manual pause, the hold restarts. After harm or missing evidence, the step is repeated without the instances that caused the pause. A rollout that loses an application this way is unverified."
             },
             footer = "  latchkey rollout resume orders")
     static final class Resume extends Control {
@@ -395,7 +406,7 @@ public final class RolloutCommand extends CommandGroup {
     @Command(
             name = "repeat",
             description =
-                    "Start the paused step of a rollout again.%nUnlike resume, this accepts nothing: the step needs new evidence.",
+                    "Start the paused step of a rollout again.%nUnlike resume, this excuses no instance or application.",
             footer = "  latchkey rollout repeat orders -m 'the crash was unrelated'")
     static final class Repeat extends Control {
         Repeat() {
@@ -421,12 +432,13 @@ public final class RolloutCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             delivery.validate();
-            Rollout rollout = new Rollout(client().sendJson(
+            Rollout rollout = new Rollout(client().send(
                             "POST",
                             target.pathToChange(client(), true) + "/promote",
-                            signature.attribution().body()));
+                            new RolloutPromotion(signature.attribution().signature(), null),
+                            RolloutStatus.class));
             CommandResult result = new CommandResult(
-                    rollout.json(),
+                    rollout.status(),
                     rollout.name() + " completed" + (rollout.release() != 0 ? " as release " + rollout.release() : ""));
             return delivery.after(result, this::print, client(), changesOf(result));
         }
@@ -466,14 +478,15 @@ public final class RolloutCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             following.rejectIf(detach, "cannot be combined with --detach");
             Rollout failed =
-                    number != null ? new Rollout(client().get(path(namespace) + "/" + number)) : latestFailed();
+                    number != null ? Rollout.get(client(), KeyName.parsePrefix(namespace), number) : latestFailed();
             following.check().requireGate(failed.plan());
             Attribution by = signature.attribution();
-            JsonNode started = client().sendJson(
+            RolloutStatus started = client().send(
                             "POST",
                             failed.apiPath() + "/retry",
                             check.headers(),
-                            overwrite ? by.body().put("overwrite", true) : by.body());
+                            new RetryRequest(by.signature(), overwrite),
+                            RolloutStatus.class);
             return awaitDelivery(follower(by).reportNew(new Rollout(started), !detach));
         }
 
@@ -482,7 +495,7 @@ public final class RolloutCommand extends CommandGroup {
             return all.stream()
                     // Another user's scheduled change must not be published by accident.
                     .filter(each -> each.plan().at() == null)
-                    .filter(Rollout::isRetryable)
+                    .filter(each -> each.summary().retryable())
                     .findFirst()
                     .orElseThrow(
                             () -> new CliException(

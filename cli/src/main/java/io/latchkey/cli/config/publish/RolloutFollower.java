@@ -1,13 +1,14 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.rollout.RolloutEvent;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,17 +32,24 @@ record RolloutFollower(
 
     /** Reports a rollout that the command has just created. */
     CommandResult reportNew(Rollout created, boolean follow) throws InterruptedException {
-        ForceOption.printWarnings(created.json(), notes);
+        ForceOption.printWarnings(created.status().warnings(), notes);
         RolloutReport.unmatchedExclusions(created).forEach(notes);
         out.println(RolloutReport.heading(created));
-        RolloutReport.reach(created.json()).forEach(out::println);
+        RolloutReport.reach(created.status().reach()).forEach(out::println);
         out.flush();
         List<String> keys = created.keys();
         if (!keys.isEmpty()) { // A user who may not read the keys sees neither instances nor schedules.
-            RolloutReport.reachWarning(created.json()).forEach(notes);
+            RolloutReport.reachWarning(created.status().reach(), created.plan()).forEach(notes);
             warnAboutSchedules(created, keys);
         }
-        return progress(created, follow && !created.startsLater());
+        // The retry of a cancelled release can be due immediately.
+        Instant at = created.plan().at();
+        return progress(
+                created,
+                follow
+                        && (at == null
+                                || at.toEpochMilli()
+                                        <= created.status().events().getFirst().timeMs()));
     }
 
     private void warnAboutSchedules(Rollout created, List<String> keys) throws InterruptedException {
@@ -74,7 +82,9 @@ record RolloutFollower(
             printNews(rollout, report, evidence);
         }
         for (int i = 0;
-                follow && i < CONFIRMATION_POLLS && !rollout.mayStillHaveValue().isEmpty();
+                follow
+                        && i < CONFIRMATION_POLLS
+                        && !rollout.status().mayStillHaveValue().isEmpty();
                 i++) {
             rollout = poll(rollout);
         }
@@ -84,18 +94,18 @@ record RolloutFollower(
             notes.accept(options.timeoutOption() + " has elapsed, and " + rollout.name()
                     + " has not ended; follow it with: latchkey rollout status " + rollout.arguments()
                     + " --follow --timeout TIME");
-            return new CommandResult(rollout.json(), lines).with(ExitCode.ROLLOUT_PAUSED);
-        } else if (follow && rollout.outcome().awaiting()) {
+            return new CommandResult(rollout.status(), lines).with(ExitCode.ROLLOUT_PAUSED);
+        } else if (follow && rollout.isPaused() && rollout.outcome().awaiting()) {
             notes.accept("to keep following a pause that ends automatically, add --timeout TIME");
         }
-        return new CommandResult(rollout.json(), lines).with(RolloutReport.exitCode(rollout));
+        return new CommandResult(rollout.status(), lines).with(RolloutReport.exitCode(rollout));
     }
 
     private void printNews(Rollout rollout, RolloutReport report, EvidenceReport evidence) {
-        evidence.changes(rollout).forEach(out::println);
+        evidence.changes(rollout.status()).forEach(out::println);
         report.progress(rollout).forEach(out::println);
         out.flush();
-        evidence.warnings(rollout).forEach(notes);
+        evidence.warnings(rollout.status()).forEach(notes);
     }
 
     private boolean continuesAutomatically(Rollout rollout) {
@@ -106,21 +116,23 @@ record RolloutFollower(
     }
 
     private boolean isAtCheckedGate(Rollout rollout) {
-        return options.check().isGiven() && rollout.outcome().cause().equals("gate");
+        return options.check().isGiven()
+                && rollout.isPaused()
+                && rollout.outcome().cause() == RolloutEvent.Cause.GATE;
     }
 
     /** A passed check applies only to the pause that it saw. A failed one aborts whatever has happened since. */
     private Rollout decideGate(Rollout rollout) throws InterruptedException {
         int exitCode = options.check().run(rollout, notes);
-        ObjectNode body = by.withComment(exitCode == 0 ? "the check passed" : "the check exited with " + exitCode)
-                .body();
-        if (exitCode == 0) {
-            body.put("version", rollout.version());
-        }
-        String path = rollout.apiPath() + (exitCode == 0 ? "/resume" : "/abort");
+        Attribution decision = by.withComment(exitCode == 0 ? "the check passed" : "the check exited with " + exitCode);
+        int version = rollout.summary().version();
         try {
             // The delay before the request lets a signal that has killed the check also end this process.
-            return withRetries(rollout, () -> new Rollout(client.sendJson("POST", path, body)));
+            return withRetries(
+                    rollout,
+                    () -> exitCode == 0
+                            ? rollout.control(client, "resume", decision, version)
+                            : rollout.control(client, "abort", decision, null));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.CONFLICT) {
                 throw e;
@@ -128,9 +140,9 @@ record RolloutFollower(
         }
         Rollout now = poll(rollout);
         if (exitCode != 0 && RolloutReport.exitCode(now) == ExitCode.OK) {
-            throw new CliException(
-                    "the check exited with " + exitCode + ", but " + now.name() + " is already " + now.state());
-        } else if (now.version() == rollout.version()) {
+            throw new CliException("the check exited with " + exitCode + ", but " + now.name() + " is already "
+                    + now.summary().state());
+        } else if (now.summary().version() == version) {
             throw new CliException(
                     ExitCode.ROLLOUT_PAUSED,
                     "the server rejected the result of the check; " + now.name() + " waits at its gate");

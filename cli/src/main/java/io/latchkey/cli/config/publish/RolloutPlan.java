@@ -1,14 +1,11 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
-import io.latchkey.cli.support.Json;
 import io.latchkey.server.api.config.PublicationPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,44 +24,25 @@ public record RolloutPlan(
     public static final RolloutPlan EMPTY = new RolloutPlan(List.of(), null, null, List.of(), null, null);
     static final RolloutPlan BUILT_IN = new RolloutPlan(List.of("1", "25%", "all"), null, null, List.of(), null, null);
 
-    /** Reads the plan's fields from a rollout, a draft's plan or a namespace's plan. */
-    public static RolloutPlan of(JsonNode json) {
+    public static RolloutPlan of(PublicationPlan plan) {
         return new RolloutPlan(
-                Rollout.texts(json.path("steps")),
-                json.has("holdMs") ? Duration.ofMillis(json.path("holdMs").asLong()) : null,
-                json.path("onHarm").textValue(),
-                Rollout.texts(json.path("exclude")),
-                json.path("allowUnverified").asBoolean() ? true : null,
-                json.has("at") ? Instant.parse(json.path("at").asText()) : null);
+                Objects.requireNonNullElse(plan.steps(), List.of()),
+                plan.holdMs() == null ? null : Duration.ofMillis(plan.holdMs()),
+                plan.onHarm(),
+                Objects.requireNonNullElse(plan.exclude(), List.of()),
+                plan.allowUnverified(),
+                plan.at() == null ? null : Instant.parse(plan.at()));
     }
 
-    /** @param plan null for none */
-    public static RolloutPlan of(@Nullable PublicationPlan plan) {
-        return of(Json.tree(plan));
-    }
-
-    public PublicationPlan message() {
-        return Json.bind(json(), PublicationPlan.class);
-    }
-
-    public ObjectNode json() {
-        ObjectNode json = ApiClient.object();
-        if (!steps.isEmpty()) {
-            steps.forEach(json.putArray("steps")::add);
-        }
-        if (hold != null) {
-            json.put("holdMs", hold.toMillis());
-        }
-        if (onHarm != null) {
-            json.put("onHarm", onHarm);
-        }
-        if (!exclude.isEmpty()) {
-            exclude.forEach(json.putArray("exclude")::add);
-        }
-        if (allowUnverified != null) {
-            json.put("allowUnverified", allowUnverified);
-        }
-        return at == null ? json : json.put("at", at.toString());
+    /** @param inherits whether a plan without steps takes those of the namespace */
+    public PublicationPlan message(boolean inherits) {
+        return new PublicationPlan(
+                inherits && steps.isEmpty() ? null : steps,
+                hold == null ? null : (int) hold.toMillis(),
+                onHarm,
+                at == null ? null : at.toString(),
+                exclude.isEmpty() ? null : exclude,
+                allowUnverified);
     }
 
     RolloutPlan startingAt(@Nullable Instant time) {

@@ -3,6 +3,7 @@ package io.latchkey.cli.config.publish;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.api.rollout.StepSyntax;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,6 @@ import picocli.CommandLine.TypeConversionException;
 final class StepOptions {
 
     // The server enforces the same limits. Checking them here reports a usage error that names the option.
-    private static final int STEPS_MAX = 10;
     private static final Duration HOLD_MIN = Duration.ofSeconds(1);
     private static final Duration HOLD_MAX = Duration.ofHours(24);
 
@@ -85,9 +85,11 @@ final class StepOptions {
         if (excluded.stream().anyMatch(String::isBlank)) {
             throw new CliException(ExitCode.USAGE, "--exclude must be the name of an application, but is empty");
         }
-        String error = stepsError(steps);
-        if (error != null) {
-            throw new CliException(ExitCode.USAGE, "invalid --steps '" + String.join(",", steps) + "': " + error);
+        try {
+            StepSyntax.complete(steps);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(
+                    ExitCode.USAGE, "invalid --steps '" + String.join(",", steps) + "': " + e.getMessage());
         }
         return new RolloutPlan(
                 steps.isEmpty() ? defaults.steps() : steps,
@@ -103,40 +105,5 @@ final class StepOptions {
     /** Reports invalid options without contacting a server. */
     void validate() {
         applyTo(RolloutPlan.BUILT_IN);
-    }
-
-    /** Returns why the steps are invalid, or null if they are valid. */
-    private static @Nullable String stepsError(List<String> texts) {
-        int instances = 0;
-        int percent = 0;
-        String previous = "gate";
-        for (String text : texts) {
-            String step = text.equals("all") ? "100%" : text;
-            boolean gate = text.equals("gate");
-            if (gate && previous.equals("gate")) {
-                return "a gate must follow a step that selects instances, as in 1,gate,all";
-            } else if (!gate && !step.matches("100%|[1-9]\\d?%|[1-9]\\d{0,5}")) {
-                return "a step must be a number of instances, a percentage from 1% to 100%, 'gate' or 'all', but is '"
-                        + text + "'";
-            } else if (percent == 100) {
-                return "'" + text + "' must not follow a step that selects all instances";
-            }
-            previous = text;
-            if (gate) {
-                continue;
-            }
-            boolean percentage = step.endsWith("%");
-            int amount = Integer.parseInt(step.replace("%", ""));
-            if (amount <= (percentage ? percent : instances)) {
-                return "steps must increase, but '" + text + "' follows '"
-                        + (percentage ? percent + "%" : String.valueOf(instances)) + "'";
-            } else if (percentage) {
-                percent = amount;
-            } else {
-                instances = amount;
-            }
-        }
-        int count = texts.size() + (percent == 100 ? 0 : 1);
-        return count > STEPS_MAX ? "a rollout must not have more than " + STEPS_MAX + " steps, including 'all'" : null;
     }
 }

@@ -2,6 +2,8 @@ package io.latchkey.server.http.config;
 
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.delivery.CrashedRelease;
+import io.latchkey.server.api.rollout.RolloutSummary;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.Draft;
@@ -40,7 +42,7 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
 
     /** Supplies the rollouts that are active or have failed. */
     public interface Rollouts {
-        Stream<JsonObject> list(DataTree tree, AuthenticatedCaller caller, Predicate<String> namespaces);
+        Stream<RolloutSummary> list(DataTree tree, AuthenticatedCaller caller, Predicate<String> namespaces);
     }
 
     public List<Endpoint> endpoints() {
@@ -67,15 +69,15 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                     .filter(name -> new DraftStore(tree, name).count() > 0
                             && NamespaceSettings.reviewingNamespace(tree, name) != null)
                     .flatMap(name -> reviews(drafts, name));
-            Stream<JsonObject> crashes =
+            Stream<CrashedRelease> crashes =
                     new CrashAttention(loop.dependencies().deliveries(), caller).list(tree, wanted, loop.wallClockMs());
             Stream<JsonObject> gray =
                     config.namespaces().stream().filter(wanted).flatMap(name -> grayReleases(tree, caller, name));
             Limiter limiter = new Limiter(only == null ? LISTED_MAX : Integer.MAX_VALUE, new TreeMap<>());
             Function<JsonObject, String> namespace = each -> each.getString(NAMESPACE);
             JsonObject json = new JsonObject()
-                    .put("rollouts", limiter.first(rollouts.list(tree, caller, wanted), namespace))
-                    .put("crashes", limiter.first(crashes, namespace))
+                    .put("rollouts", limiter.first(rollouts.list(tree, caller, wanted), RolloutSummary::namespace))
+                    .put("crashes", limiter.first(crashes, CrashedRelease::namespace))
                     .put("grayReleases", limiter.first(gray, namespace))
                     .put("rejected", limiter.first(rejected, namespace))
                     .put("reviews", limiter.first(reviews, namespace));

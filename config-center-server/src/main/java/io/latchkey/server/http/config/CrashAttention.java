@@ -1,12 +1,11 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.delivery.CrashedRelease;
 import io.latchkey.server.config.release.Release;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.ReleaseCrash;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -17,8 +16,8 @@ import java.util.stream.Stream;
 record CrashAttention(DeliveryTable deliveries, AuthenticatedCaller caller) {
     private static final int KEYS_MAX = 1_000;
 
-    /** Returns them in API form. Must not run on an event loop. */
-    Stream<JsonObject> list(DataTree tree, Predicate<String> namespaces, long nowMs) {
+    /** Must not run on an event loop. */
+    Stream<CrashedRelease> list(DataTree tree, Predicate<String> namespaces, long nowMs) {
         return deliveries.namespacesWithLost().stream()
                 .filter(namespaces)
                 .flatMap(namespace -> ReleaseCrash.find(deliveries, tree, namespace, nowMs).stream()
@@ -27,10 +26,10 @@ record CrashAttention(DeliveryTable deliveries, AuthenticatedCaller caller) {
                                 crash -> crash.release().number(), TreeMap::new, Collectors.toList()))
                         .values()
                         .stream()
-                        .map(crashes -> json(namespace, crashes)));
+                        .map(crashes -> describe(namespace, crashes)));
     }
 
-    private JsonObject json(String namespace, List<ReleaseCrash> crashes) {
+    private CrashedRelease describe(String namespace, List<ReleaseCrash> crashes) {
         Release release = crashes.get(0).release();
         List<String> keys = crashes.stream()
                 .flatMap(crash -> crash.keys().stream())
@@ -44,11 +43,6 @@ record CrashAttention(DeliveryTable deliveries, AuthenticatedCaller caller) {
                         crash.subscriber().application(), crash.subscriber().instance()))
                 .distinct()
                 .count();
-        return new JsonObject()
-                .put("namespace", namespace)
-                .put("release", release.number())
-                .put("timeMs", release.timeMs())
-                .put("keys", new JsonArray(keys))
-                .put("instances", instances);
+        return new CrashedRelease(namespace, release.number(), release.timeMs(), keys, (int) instances);
     }
 }

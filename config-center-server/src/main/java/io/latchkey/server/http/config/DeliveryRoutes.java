@@ -4,6 +4,12 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.LostKeys;
+import io.latchkey.server.api.delivery.Delivery;
+import io.latchkey.server.api.delivery.DeliveryClient;
+import io.latchkey.server.api.delivery.DeliveryCounts;
+import io.latchkey.server.api.delivery.DeliveryRequest;
+import io.latchkey.server.api.delivery.SubscriberList;
+import io.latchkey.server.api.delivery.Verdict;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -11,7 +17,6 @@ import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.ConfigSubscriber;
-import io.latchkey.server.delivery.DeliveryAck;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryState;
 import io.latchkey.server.delivery.DeliveryTable;
@@ -20,11 +25,11 @@ import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.LastChange;
+import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -34,15 +39,13 @@ import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -51,12 +54,8 @@ import java.util.function.Predicate;
 /** Endpoints that report whether a change has reached the applications. */
 public final class DeliveryRoutes {
     private static final String ZXID = "zxid";
-    private static final String KEYS = "keys";
-    private static final String RELEASES = "releases";
-    private static final String GRAY = "gray";
     private static final String KNOWN = "known";
     private static final String WAIT_MS = "waitMs";
-    private static final String ANONYMOUS = "anonymous";
     private static final int WAIT_MS_MAX = 60_000;
     private static final int POLL_INTERVAL_MS = 20;
 
@@ -127,14 +126,11 @@ public final class DeliveryRoutes {
     /** Uses POST only because the keys of a command may not fit in a URL. */
     private void ofKeys(ApiRequest request) {
         String namespace = request.namespace();
-        JsonObject body = request.json(Set.of(KEYS, RELEASES, ZXID, GRAY));
-        int gray = body.containsKey(GRAY) ? BodyFields.number(body, GRAY, 1, Integer.MAX_VALUE, 0) : 0;
-        if (gray != 0 && body.size() > 1) {
-            throw ProblemException.badRequest("\"gray\" cannot be combined with other fields");
-        }
-        List<String> named = body.containsKey(KEYS) ? BodyFields.texts(body, KEYS) : List.of();
-        List<Integer> releases = releases(body);
-        long zxid = zxid(body);
+        DeliveryRequest body = request.body(DeliveryRequest.class);
+        int gray = body.gray();
+        List<String> named = body.keys();
+        List<Integer> releases = body.releases().stream().distinct().toList();
+        long zxid = body.zxid() == null ? 0 : zxid(body.zxid());
         AuthenticatedCaller caller = request.caller();
         respondOnChange(request, config -> {
             if (gray != 0) {
@@ -153,16 +149,7 @@ public final class DeliveryRoutes {
                 .toList();
     }
 
-    private static List<Integer> releases(JsonObject body) {
-        if (body.getValue(RELEASES, new JsonArray()) instanceof JsonArray numbers
-                && numbers.stream().allMatch(Integer.class::isInstance)) {
-            return numbers.stream().map(Integer.class::cast).distinct().toList();
-        }
-        throw ProblemException.badRequest("\"releases\" must be an array of release numbers");
-    }
-
-    private static long zxid(JsonObject body) {
-        String text = BodyFields.text(body, ZXID, "0");
+    private static long zxid(String text) {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException e) {
@@ -171,7 +158,7 @@ public final class DeliveryRoutes {
     }
 
     /** Responds immediately, unless the caller already has the current report and asks to wait for a change. */
-    private void respondOnChange(ApiRequest request, Function<ConfigTree, JsonObject> report) {
+    private void respondOnChange(ApiRequest request, Function<ConfigTree, Delivery> report) {
         int waitMs = request.query(WAIT_MS, 0, 0, WAIT_MS_MAX);
         if (waitMs == 0 || !revision().equals(request.query(KNOWN))) {
             respond(request, report);
@@ -193,7 +180,7 @@ public final class DeliveryRoutes {
         return Long.toString(deliveries.revision());
     }
 
-    private void respond(ApiRequest request, Function<ConfigTree, JsonObject> report) {
+    private void respond(ApiRequest request, Function<ConfigTree, Delivery> report) {
         String namespace = request.namespace();
 
         loop.readDeliveryStatus(request, tree -> {
@@ -211,9 +198,11 @@ public final class DeliveryRoutes {
         String namespace = request.namespace();
         loop.readDeliveryStatus(request, tree -> {
             DeliveryReport report = current(loop, ConfigRoutes.requireNamespace(tree, namespace), namespace);
-            JsonObject json = counts(new JsonObject().put("namespace", namespace), report)
-                    .put(ANONYMOUS, deliveries.anonymous().count(namespace));
-            return ApiResponse.ok(json.put("clients", clients(loop, request.caller(), namespace, report)));
+            return ApiResponse.ok(new SubscriberList(
+                    namespace,
+                    counts(report),
+                    deliveries.anonymous().count(namespace),
+                    clients(loop, request.caller(), namespace, report)));
         });
     }
 
@@ -238,7 +227,7 @@ public final class DeliveryRoutes {
     }
 
     /** @param withLost whether to include the instances with lost keys, whichever keys they subscribe to */
-    private JsonObject report(ApiRequest request, ConfigTree config, DeliverySubject subject, boolean withLost) {
+    private Delivery report(ApiRequest request, ConfigTree config, DeliverySubject subject, boolean withLost) {
         String known = revision(); // Read the revision before the table, so that no update is missed.
         String namespace = request.namespace();
         AuthenticatedCaller caller = request.caller();
@@ -261,37 +250,31 @@ public final class DeliveryRoutes {
                 entry -> (entry.receipt().zxid() == 0
                                 && byKey.keySet().stream().anyMatch(entry.subscriber()::isUnderPrefix))
                         || (withLost && !entry.receipt().lostKeys().isEmpty()));
-        DeliveryVerdict verdict = subject.superseded()
-                ? DeliveryVerdict.SUPERSEDED
+        Verdict verdict = subject.superseded()
+                ? Verdict.SUPERSEDED
                 : DeliveryVerdict.of(
                         report,
                         subscriber -> subscriber.isDenied(caller.policy()),
                         reconnects.hasElapsed(config.tree(), namespace),
                         loop.wallClockMs());
-        JsonArray keys = ApiJson.array(
-                changed,
-                change -> new JsonObject()
-                        .put("key", change.key().key())
-                        .put("version", change.revision().version())
-                        .put("kind", change.revision().kind().name()));
         Optional<Revision> last = newest(changed, key -> true);
-        JsonObject json = new JsonObject()
-                .put("namespace", namespace)
-                .put("revision", known)
-                .put("verdict", verdict.externalName())
-                .put(ZXID, ApiJson.zxid(last.map(Revision::zxid).orElse(0L)));
-        last.ifPresent(revision -> json.put("author", revision.author())
-                .put("comment", revision.comment())
-                .put("timeMs", revision.timeMs()));
-        json.put(KEYS, keys).put(ANONYMOUS, deliveries.anonymous().count(namespace));
-        return counts(json, report)
-                .put(
-                        "latencyMicros",
-                        new JsonObject()
-                                .put("p50", report.latency(0.5))
-                                .put("p99", report.latency(0.99))
-                                .put("max", report.latency(1)))
-                .put("clients", clients(loop, caller, namespace, report));
+        return new Delivery(
+                namespace,
+                known,
+                verdict,
+                ApiJson.zxid(last.map(Revision::zxid).orElse(0L)),
+                last.map(each -> new Delivery.Origin(each.author(), each.comment(), each.timeMs()))
+                        .orElse(null),
+                ApiJson.list(
+                        changed,
+                        each -> new Delivery.Key(
+                                each.key().key(),
+                                each.revision().version(),
+                                each.revision().kind().name())),
+                deliveries.anonymous().count(namespace),
+                counts(report),
+                new Delivery.Latency(report.latency(0.5), report.latency(0.99), report.latency(1)),
+                clients(loop, caller, namespace, report));
     }
 
     private static Optional<Revision> newest(List<KeyChange> changes, Predicate<String> keys) {
@@ -301,26 +284,29 @@ public final class DeliveryRoutes {
                 .max(Comparator.comparingLong(Revision::zxid));
     }
 
-    static JsonObject counts(JsonObject json, DeliveryReport report) {
-        for (DeliveryState state : DeliveryState.values()) {
-            json.put(name(state), report.count(state));
-        }
-        return json;
+    static DeliveryCounts counts(DeliveryReport report) {
+        return new DeliveryCounts(
+                report.count(DeliveryState.OFFLINE),
+                report.count(DeliveryState.PENDING),
+                report.count(DeliveryState.REFUSED),
+                report.count(DeliveryState.RESTART),
+                report.count(DeliveryState.OVERRIDDEN),
+                report.count(DeliveryState.GRAY),
+                report.count(DeliveryState.UNCONFIRMED),
+                report.count(DeliveryState.APPLIED));
     }
 
-    static JsonArray clients(
+    static List<DeliveryClient> clients(
             HttpLoopContext loop, AuthenticatedCaller caller, String namespace, DeliveryReport report) {
         List<GrayRelease> gray = GrayReleaseStore.read(loop.view().tree(), namespace).stream()
                 .filter(release -> release.items().stream()
                         .anyMatch(
                                 item -> caller.canReadKey(namespace, item.key().key())))
                 .toList();
-        JsonArray clients = new JsonArray();
-        report.clients().stream()
+        return report.clients().stream()
                 .filter(client -> caller.canReadAnyUnder(followed(client.known().subscriber())))
-                .forEach(client -> clients.add(json(loop, caller, namespace, client, gray)
-                        .put(GRAY, grayReleaseNumbers(gray, client.known().subscriber()))));
-        return clients;
+                .map(client -> describe(loop, caller, namespace, client, gray))
+                .toList();
     }
 
     static Resource followed(ConfigSubscriber subscriber) {
@@ -329,78 +315,65 @@ public final class DeliveryRoutes {
                 : Resource.key(subscriber.namespace(), subscriber.prefix());
     }
 
-    /** Returns the gray releases that apply to at least one of the client's keys. */
-    private static JsonArray grayReleaseNumbers(List<GrayRelease> gray, ConfigSubscriber subscriber) {
-        return ApiJson.array(
-                gray.stream().filter(release -> release.appliesTo(subscriber)), release -> release.number());
-    }
-
-    static String name(DeliveryState state) {
-        return state.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static JsonArray refused(
+    private static List<DeliveryClient.Remark> remarks(
             ConfigReader reader, AuthenticatedCaller caller, String namespace, List<DeliveryRemark> all) {
-        return ApiJson.array(
+        return ApiJson.list(
                 all.stream().filter(each -> caller.canReadKey(namespace, each.key())),
-                each -> new JsonObject()
-                        .put("key", each.key())
-                        .put("version", each.version())
-                        .put("reason", reader.quote(namespace, each.key(), each.reason())));
+                each -> new DeliveryClient.Remark(
+                        each.key(), each.version(), reader.quote(namespace, each.key(), each.reason())));
     }
 
-    private static JsonObject json(
+    private static DeliveryClient describe(
             HttpLoopContext loop,
             AuthenticatedCaller caller,
             String namespace,
             DeliveryReport.ClientStatus client,
             List<GrayRelease> gray) {
         ConfigSubscriber subscriber = client.known().subscriber();
-        DeliveryAck receipt = client.known().receipt();
         ConfigReader reader = loop.reader(loop.view().tree(), caller);
-        JsonArray grayValues = new JsonArray();
+        List<DeliveryClient.GrayValue> grayValues = new ArrayList<>();
         client.gray().forEach((key, release) -> {
             if (caller.canReadKey(namespace, key)) {
-                JsonObject value = new JsonObject().put("key", key).put("release", release);
-                gray.stream()
-                        .filter(each -> each.number() == release && each.rollout() != 0)
-                        .forEach(each -> value.put("rollout", each.rollout()));
-                grayValues.add(value);
+                int rollout = gray.stream()
+                        .filter(each -> each.number() == release)
+                        .mapToInt(GrayRelease::rollout)
+                        .findAny()
+                        .orElse(0);
+                grayValues.add(new DeliveryClient.GrayValue(key, release, rollout));
             }
         });
-        JsonObject labels = new JsonObject();
-        subscriber.labels().forEach(labels::put);
         int server = client.known().server();
-        JsonObject json = new JsonObject()
-                .put("application", subscriber.application())
-                .put("instance", subscriber.instance())
-                .put("identity", subscriber.identity().name())
-                .put("address", subscriber.address())
-                .put("server", server == 0 ? loop.view().state().serverId() : server)
-                .put("labels", labels)
-                .put("prefix", subscriber.prefix())
-                .put("state", name(client.state()))
-                .put("sinceMs", client.sinceMs())
-                .put(ZXID, ApiJson.zxid(receipt.zxid()))
-                .put("refused", refused(reader, caller, namespace, client.refused()))
-                .put("others", refused(reader, caller, namespace, client.others()))
-                .put("unconfirmed", refused(reader, caller, namespace, client.unconfirmed()))
-                .put("unread", refused(reader, caller, namespace, client.unread()))
-                .put("grayValues", grayValues);
-        if (client.incomplete()) {
-            json.put("incomplete", true);
-        }
-        List<String> lost = receipt.lostKeys();
+        return new DeliveryClient(
+                subscriber.application(),
+                subscriber.instance(),
+                subscriber.identity().name(),
+                subscriber.address(),
+                server == 0 ? loop.view().state().serverId() : server,
+                subscriber.labels(),
+                subscriber.prefix(),
+                client.state().name().toLowerCase(Locale.ROOT),
+                client.sinceMs(),
+                ApiJson.zxid(client.known().receipt().zxid()),
+                remarks(reader, caller, namespace, client.refused()),
+                remarks(reader, caller, namespace, client.others()),
+                remarks(reader, caller, namespace, client.unconfirmed()),
+                remarks(reader, caller, namespace, client.unread()),
+                grayValues,
+                ApiJson.list(gray.stream().filter(release -> release.appliesTo(subscriber)), GrayRelease::number),
+                client.incomplete(),
+                staleReason(caller, namespace, client.known()));
+    }
+
+    private static String staleReason(AuthenticatedCaller caller, String namespace, SubscriberEntry known) {
+        List<String> lost = known.receipt().lostKeys();
         if (!lost.isEmpty()) {
             List<String> readable = lost.stream()
                     .filter(key -> caller.canReadKey(namespace, key))
                     .toList();
-            json.put(
-                    "staleReason",
-                    LostKeys.describe(namespace, readable) + ", or restart the instance without its local snapshot");
-        } else if (receipt.zxid() == 0 && subscriber.isDenied(caller.policy())) {
-            json.put("staleReason", "it lacks read permission and keeps its previous values");
+            return LostKeys.describe(namespace, readable) + ", or restart the instance without its local snapshot";
         }
-        return json;
+        return known.receipt().zxid() == 0 && known.subscriber().isDenied(caller.policy())
+                ? "it lacks read permission and keeps its previous values"
+                : "";
     }
 }

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 import static java.util.Objects.requireNonNullElse;
 
+import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.config.Audience;
 import io.latchkey.server.api.config.ReleaseOutcome;
 import io.latchkey.server.api.gray.AudienceRequest;
@@ -151,7 +152,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         }
         release.provenance().approval().addNamesTo(json);
         DeliveryReport report = report(namespace, release);
-        return DeliveryRoutes.counts(json, report)
+        return json.mergeIn(new JsonObject(MessageType.members(DeliveryRoutes.counts(report))))
                 .put("clients", DeliveryRoutes.clients(loop, caller, namespace, report));
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.server.api.delivery.InstanceList;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.HttpSubscribers;
@@ -10,10 +11,9 @@ import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonPage;
+import io.latchkey.server.http.support.Page;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -52,9 +52,9 @@ public record InstanceRoutes(HttpLoopContext loop) {
                             && request.caller().canReadAnyUnder(DeliveryRoutes.followed(subscriber)))
                     .collect(Collectors.groupingBy(InstanceRoutes::name, TreeMap::new, Collectors.toList()));
             Stream<List<ConfigSubscriber>> rest = instances.tailMap(after, false).values().stream();
-            return ApiResponse.ok(
-                    JsonPage.of("instances", rest, limit, all -> name(all.getFirst()), InstanceRoutes::json)
-                            .put("total", instances.size()));
+            Page<InstanceList.Instance> page =
+                    Page.of(rest, limit, all -> name(all.getFirst()), InstanceRoutes::describe);
+            return ApiResponse.ok(new InstanceList(page.elements(), page.next(), instances.size()));
         });
     }
 
@@ -66,20 +66,16 @@ public record InstanceRoutes(HttpLoopContext loop) {
                 .encode();
     }
 
-    private static JsonObject json(List<ConfigSubscriber> subscriptions) {
+    private static InstanceList.Instance describe(List<ConfigSubscriber> subscriptions) {
         ConfigSubscriber first = subscriptions.get(0);
-        return new JsonObject()
-                .put("application", first.application())
-                .put("instance", first.instance())
-                .put("identity", first.identity().name())
-                .put("address", first.address())
-                .put(
-                        "reads",
-                        ApiJson.array(
-                                subscriptions.stream()
-                                        .map(subscriber -> subscriber.namespace()
-                                                + (subscriber.prefix().isEmpty() ? "" : "/" + subscriber.prefix()))
-                                        .distinct(),
-                                each -> each));
+        Stream<String> reads = subscriptions.stream()
+                .map(each -> each.namespace() + (each.prefix().isEmpty() ? "" : "/" + each.prefix()))
+                .distinct();
+        return new InstanceList.Instance(
+                first.application(),
+                first.instance(),
+                first.identity().name(),
+                first.address(),
+                ApiJson.list(reads, each -> each));
     }
 }

@@ -1,15 +1,15 @@
 package io.latchkey.server.http.rollout;
 
+import io.latchkey.server.api.rollout.RolloutState;
+import io.latchkey.server.api.rollout.RolloutSummary;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.rollout.Rollout;
 import io.latchkey.server.rollout.RolloutIndex;
-import io.latchkey.server.rollout.RolloutState;
 import io.latchkey.server.rollout.RolloutStore;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Objects;
@@ -23,8 +23,8 @@ public record RolloutAttention(HttpLoopContext loop, RolloutIndex index) {
     /** Long enough for a rollback at night to be seen on the next working day, including after a weekend. */
     private static final long FAILURE_MS = TimeUnit.DAYS.toMillis(3);
 
-    /** Returns them in API form, newest first. Must not run on an event loop. */
-    public Stream<JsonObject> list(DataTree tree, AuthenticatedCaller caller, Predicate<String> namespaces) {
+    /** Returns them newest first. Must not run on an event loop. */
+    public Stream<RolloutSummary> list(DataTree tree, AuthenticatedCaller caller, Predicate<String> namespaces) {
         long nowMs = loop.wallClockMs();
         return index.entries(tree).stream()
                 .filter(entry -> namespaces.test(entry.namespace()))
@@ -32,11 +32,11 @@ public record RolloutAttention(HttpLoopContext loop, RolloutIndex index) {
                 .sorted(Comparator.comparingLong(RolloutIndex.Entry::zxid).reversed())
                 .flatMap(entry -> {
                     RolloutStore store = new RolloutStore(tree, entry.namespace());
-                    RolloutJson json = new RolloutJson(store, caller, loop.reader(tree, caller), nowMs);
+                    RolloutMessages messages = new RolloutMessages(store, caller, loop.reader(tree, caller), nowMs);
                     return Stream.of(store.require(entry.number()))
-                            .filter(json::isVisible)
+                            .filter(messages::isVisible)
                             .filter(rollout -> rollout.state().isActive() || !isResolved(store, rollout))
-                            .map(json::overview);
+                            .map(messages::overview);
                 });
     }
 

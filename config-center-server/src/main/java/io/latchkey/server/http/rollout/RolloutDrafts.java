@@ -1,6 +1,5 @@
 package io.latchkey.server.http.rollout;
 
-import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.config.PublicationPlan;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.draft.DraftWrite;
@@ -19,13 +18,12 @@ import io.vertx.core.json.JsonObject;
 public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
     @Override
     public JsonObject validate(String namespace, PublicationPlan plan) {
-        return RolloutRoutes.requestedPlan(loop, namespace, new JsonObject(MessageType.members(plan)))
-                .json();
+        return RolloutRoutes.requestedPlan(loop, namespace, plan).json();
     }
 
     @Override
     public JsonObject validateDefault(PublicationPlan plan) {
-        RolloutPlan parsed = RolloutPlanParser.parse(new JsonObject(MessageType.members(plan)));
+        RolloutPlan parsed = RolloutPlanParser.parse(plan);
         if (parsed.at() != null) {
             throw ProblemException.badRequest("the plan of a namespace must not have a start time in \"at\"");
         }

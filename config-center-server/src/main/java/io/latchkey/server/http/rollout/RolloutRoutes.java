@@ -2,20 +2,28 @@ package io.latchkey.server.http.rollout;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.api.config.PublicationPlan;
+import io.latchkey.server.api.config.Signature;
+import io.latchkey.server.api.rollout.ClaimRequest;
+import io.latchkey.server.api.rollout.RetryRequest;
+import io.latchkey.server.api.rollout.RolloutAction;
+import io.latchkey.server.api.rollout.RolloutList;
+import io.latchkey.server.api.rollout.RolloutPromotion;
+import io.latchkey.server.api.rollout.RolloutRequest;
+import io.latchkey.server.api.rollout.RolloutStatus;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.KeyClaims;
 import io.latchkey.server.config.write.KeyWrite;
-import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.config.ConfigRoutes;
 import io.latchkey.server.http.config.ConfigWriteService;
 import io.latchkey.server.http.config.ReleaseBody;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -29,38 +37,14 @@ import io.latchkey.server.rollout.RolloutWrite;
 import io.latchkey.server.rollout.UserAction;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for rollouts and scheduled releases. */
 public record RolloutRoutes(HttpLoopContext loop) {
     private static final String ROLLOUTS = ConfigRoutes.NAMESPACE + "/rollouts";
     private static final String ONE = ROLLOUTS + "/{number}";
-    private static final String REPLACES = "replaces";
-    private static final String OVERWRITE = "overwrite";
-
-    private static final Set<String> OF_START = Stream.concat(
-                    RolloutPlanParser.FIELDS.stream(),
-                    Stream.of(
-                            "changes",
-                            REPLACES,
-                            ReleaseBody.IF_CLAIM,
-                            ReleaseBody.AUTHOR,
-                            ReleaseBody.COMMENT,
-                            ReleaseBody.OVERRIDE,
-                            ReleaseBody.DRY_RUN))
-            .collect(Collectors.toUnmodifiableSet());
-    private static final Set<String> OF_CONTROL = Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, BodyFields.VERSION);
-    private static final Set<String> OF_PROMOTE =
-            Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, BodyFields.VERSION);
-    private static final Set<String> OF_RETRY =
-            Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, OVERWRITE);
 
     public List<Endpoint> endpoints() {
         RequiredPermission write = RequiredPermission.someKeys(Action.WRITE);
@@ -73,13 +57,13 @@ public record RolloutRoutes(HttpLoopContext loop) {
                 Endpoint.of(POST, ONE + "/pause", write, request -> control(request, UserAction.PAUSE)),
                 Endpoint.of(POST, ONE + "/resume", write, request -> control(request, UserAction.RESUME)),
                 Endpoint.of(POST, ONE + "/repeat", write, request -> control(request, UserAction.REPEAT)),
-                Endpoint.of(POST, ONE + "/promote", write, request -> control(request, UserAction.PROMOTE)),
+                Endpoint.of(POST, ONE + "/promote", write, this::promote),
                 Endpoint.of(POST, ONE + "/retry", write, this::retry),
                 Endpoint.of(POST, ONE + "/abort", write, request -> control(request, UserAction.ABORT)));
     }
 
-    private RolloutJson json(ApiRequest request, DataTree tree) {
-        return new RolloutJson(
+    private RolloutMessages messages(ApiRequest request, DataTree tree) {
+        return new RolloutMessages(
                 new RolloutStore(tree, request.namespace()),
                 request.caller(),
                 loop.reader(tree, request.caller()),
@@ -89,37 +73,38 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private void list(ApiRequest request) {
         String namespace = request.namespace();
         loop.readInBackground(request, tree -> {
-            RolloutJson json = json(request, tree);
-            if (json.store().newest() == 0) {
+            RolloutMessages messages = messages(request, tree);
+            if (messages.store().newest() == 0) {
                 new ConfigTree(tree).requireNamespace(namespace);
             }
-            JsonArray listed = ApiJson.array(json.store().all().stream().filter(json::isVisible), json::summary);
-            return ApiResponse.ok(new JsonObject().put("rollouts", listed));
+            return ApiResponse.ok(new RolloutList(
+                    ApiJson.list(messages.store().all().stream().filter(messages::isVisible), messages::summary)));
         });
     }
 
     private void get(ApiRequest request) {
         int number = request.number("number", "the rollout number");
         loop.readInBackground(request, tree -> {
-            RolloutJson json = json(request, tree);
-            if (!json.isVisible(json.store().require(number))) {
-                throw json.store().notFound(number);
+            RolloutMessages messages = messages(request, tree);
+            if (!messages.isVisible(messages.store().require(number))) {
+                throw messages.store().notFound(number);
             }
-            return ApiResponse.ok(json.detail(
-                    json.store().require(number), loop.dependencies().deliveries()));
+            return ApiResponse.ok(messages.detail(
+                    messages.store().require(number), loop.dependencies().deliveries()));
         });
     }
 
-    private JsonObject detailAfterWrite(ApiRequest request, DataTree tree, int number) {
-        RolloutJson json = json(request, tree);
-        return json.detailAfterWrite(
-                json.store().require(number),
+    private RolloutStatus detailAfterWrite(ApiRequest request, ConfigWriter.AppliedChange done, int number) {
+        RolloutMessages messages = messages(request, done.after().tree());
+        return messages.detailAfterWrite(
+                messages.store().require(number),
                 loop.dependencies().deliveries(),
-                loop.config().limits().memoryBytes());
+                loop.config().limits().memoryBytes(),
+                ConfigMessages.findings(done.warnings()));
     }
 
     /** @throws ProblemException if the plan is invalid */
-    static RolloutPlan requestedPlan(HttpLoopContext loop, String namespace, JsonObject body) {
+    static RolloutPlan requestedPlan(HttpLoopContext loop, String namespace, PublicationPlan body) {
         RolloutPlan plan = RolloutPlanParser.parse(body, NamespaceSettings.rolloutPolicy(loop.latest(), namespace));
         String timeError = plan.timeError(loop.wallClockMs());
         if (timeError != null) {
@@ -131,75 +116,88 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private void start(ApiRequest request) {
         String namespace = request.namespace();
         loop.requireServing();
-        JsonObject body = request.json(OF_START);
-        List<KeyWrite> edits = ReleaseBody.edits(namespace, body);
-        RolloutPlan plan = requestedPlan(loop, namespace, body);
+        RolloutRequest body = request.body(RolloutRequest.class);
+        List<KeyWrite> edits = ReleaseBody.edits(namespace, body.changes());
+        RolloutPlan plan = requestedPlan(loop, namespace, body.plan());
         ConfigWrite start = new RolloutWrite.Create(namespace, edits, plan, loop.wallClockMs());
-        int replaced = body.containsKey(REPLACES) ? BodyFields.number(body, REPLACES, 1, Integer.MAX_VALUE, 0) : 0;
-        ConfigWrite write = ReleaseBody.fenced(replaced == 0 ? start : new RolloutReplacement(start, replaced), body);
-        if (!BodyFields.isTrue(body, ReleaseBody.DRY_RUN)) {
+        int replaced = body.replaces();
+        ConfigWrite write =
+                ReleaseBody.fenced(replaced == 0 ? start : new RolloutReplacement(start, replaced), body.ifClaim());
+        if (!body.dryRun()) {
             if (replaced != 0) {
                 throw ProblemException.badRequest(
                         "\"replaces\" requires \"dryRun\"; abort rollout " + replaced + " first");
             }
-            create(request, body, write);
+            create(request, body.signature(), write);
             return;
         }
-        Provenance by = ConfigWriteService.provenance(request, body);
-        RolloutJson json = json(request, loop.latest());
-        request.respond(request.context()
-                .vertx()
-                .executeBlocking(
-                        () -> json.preview(
-                                plan, KeyWrite.names(edits), loop.dependencies().deliveries()),
-                        false)
-                .compose(preview -> new ConfigWriteService(loop).dryRun(request, by, write, preview)));
+        RolloutMessages messages = messages(request, loop.latest());
+        request.respond(new ConfigWriteService(loop)
+                .preview(request, ConfigWriteService.provenance(request, body.signature()), write)
+                .compose(checked -> request.context()
+                        .vertx()
+                        .executeBlocking(
+                                () -> ApiResponse.ok(messages.preview(
+                                        plan,
+                                        KeyWrite.names(edits),
+                                        loop.dependencies().deliveries(),
+                                        checked)),
+                                false)));
     }
 
     private void claim(ApiRequest request) {
         String namespace = request.namespace();
-        JsonObject body = request.json(Set.of("keys", "verify"));
-        List<String> keys = body.containsKey("keys") ? BodyFields.texts(body, "keys") : null;
-        int verified = body.containsKey("verify") ? BodyFields.number(body, "verify", 1, Integer.MAX_VALUE, 0) : 0;
+        ClaimRequest body = request.body(ClaimRequest.class);
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,
-                        new JsonObject(),
-                        new KeyClaims.Claim(namespace, keys, verified),
-                        done -> ApiResponse.ok(JsonObject.of(
-                                "claim", verified == 0 ? new KeyClaims(namespace).latest(done.after()) : verified)));
+                        Signature.NONE,
+                        new KeyClaims.Claim(namespace, body.keys(), body.verify()),
+                        done -> ApiResponse.ok(new ClaimRequest.Granted(
+                                body.verify() == 0 ? new KeyClaims(namespace).latest(done.after()) : body.verify())));
     }
 
     private void retry(ApiRequest request) {
         int number = request.number("number", "the rollout number");
-        JsonObject body = request.json(OF_RETRY);
+        RetryRequest body = request.body(RetryRequest.class);
         create(
                 request,
-                body,
-                new RolloutRetry(request.namespace(), number, BodyFields.isTrue(body, OVERWRITE), loop.wallClockMs()));
+                body.signature(),
+                new RolloutRetry(request.namespace(), number, body.overwrite(), loop.wallClockMs()));
     }
 
-    private void create(ApiRequest request, JsonObject body, ConfigWrite write) {
-        String namespace = request.namespace();
-        new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> {
-            DataTree tree = done.after().tree();
-            return new ApiResponse(
-                    201, Map.of(), detailAfterWrite(request, tree, new RolloutStore(tree, namespace).newest()));
+    private void create(ApiRequest request, Signature signature, ConfigWrite write) {
+        new ConfigWriteService(loop).applyAndRespond(request, signature, write, done -> {
+            int number = new RolloutStore(done.after().tree(), request.namespace()).newest();
+            return new ApiResponse(201, Map.of(), detailAfterWrite(request, done, number));
         });
     }
 
     private void control(ApiRequest request, UserAction action) {
         int number = request.number("number", "the rollout number");
-        JsonObject body = request.json(action == UserAction.PROMOTE ? OF_PROMOTE : OF_CONTROL);
-        ConfigWrite write = new RolloutWrite.Control(
-                request.namespace(), number, action, BodyFields.expectedVersion(body), loop.wallClockMs());
-        Function<ConfigWriter.AppliedChange, ApiResponse> answer =
-                done -> ApiResponse.ok(detailAfterWrite(request, done.after().tree(), number));
-        if (action == UserAction.PROMOTE) {
-            new ConfigWriteService(loop)
-                    .promoteAndRespond(request, body, write, gray -> gray.rollout() == number, answer);
-        } else {
-            new ConfigWriteService(loop).applyAndRespond(request, body, write, answer);
-        }
+        RolloutAction body = request.body(RolloutAction.class);
+        new ConfigWriteService(loop)
+                .applyAndRespond(
+                        request,
+                        new Signature(body.author(), body.comment(), false),
+                        write(request, number, action, body.version()),
+                        done -> ApiResponse.ok(detailAfterWrite(request, done, number)));
+    }
+
+    private void promote(ApiRequest request) {
+        int number = request.number("number", "the rollout number");
+        RolloutPromotion body = request.body(RolloutPromotion.class);
+        new ConfigWriteService(loop)
+                .promoteAndRespond(
+                        request,
+                        body.signature(),
+                        write(request, number, UserAction.PROMOTE, body.version()),
+                        gray -> gray.rollout() == number,
+                        done -> ApiResponse.ok(detailAfterWrite(request, done, number)));
+    }
+
+    private ConfigWrite write(ApiRequest request, int number, UserAction action, @Nullable Integer version) {
+        return new RolloutWrite.Control(
+                request.namespace(), number, action, version == null ? -1 : version, loop.wallClockMs());
     }
 }

@@ -1,8 +1,8 @@
 package io.latchkey.server.http.rollout;
 
 import io.latchkey.server.api.access.UserInfo;
+import io.latchkey.server.api.rollout.EnumNames;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.rollout.EnumNames;
 import io.latchkey.server.rollout.RolloutIndex;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Identity;

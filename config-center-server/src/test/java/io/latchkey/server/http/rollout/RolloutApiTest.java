@@ -382,7 +382,7 @@ class RolloutApiTest extends RolloutApiTestBase {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     'steps': []                              | must have "steps"
-                    'steps': [1]                             | array of strings
+                    'steps': [1]                             | must be a string
                     'steps': ['0']                           | but is '0'
                     'steps': ['101%']                        | but is '101%'
                     'steps': ['gate', '1']                   | a gate must follow

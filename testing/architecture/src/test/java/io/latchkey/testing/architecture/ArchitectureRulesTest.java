@@ -438,7 +438,7 @@ class ArchitectureRulesTest {
             .haveNameNotMatching(".*\\.(NodeVerticle|NodeComponentFactory|ApiRouter)")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.latchkey.server..rollout");
+            .resideInAnyPackage("io.latchkey.server.rollout", "io.latchkey.server.http.rollout");
 
     /** A feature's routes are under {@code server.http}, so a change to request parsing cannot affect stored records. */
     @ArchTest
@@ -467,11 +467,9 @@ class ArchitectureRulesTest {
                         "RolloutContext",
                         "RolloutDriver",
                         "RolloutEvaluator",
-                        "RolloutEvent",
                         "RolloutEvents",
                         "RolloutIndex",
                         "RolloutPlan",
-                        "RolloutReach",
                         "RolloutRecords",
                         "RolloutRetry",
                         "RolloutStore",

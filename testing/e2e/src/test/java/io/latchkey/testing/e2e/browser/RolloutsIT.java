@@ -243,7 +243,7 @@ class RolloutsIT extends BrowserTestBase {
 
         browser.see("main .rollout-instances li:first-child", "too large");
         browser.click("main button[name=pause]", "Resume");
-        browser.see("dialog", "Resuming accepts this step");
+        browser.see("dialog", "Resuming repeats the step");
         checkAccessibility("rollout-accept");
         browser.click("dialog button", "Cancel");
         browser.write("15");
