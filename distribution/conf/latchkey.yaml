@@ -88,7 +88,7 @@ http:
   # Unauthenticated port on all interfaces that serves only /livez and /readyz, for orchestrators.
   #healthPort: 8081
   # Maximum number of connections, and of those that wait in an event stream or long poll. By default both are derived from
-  # the heap size; 'latchkey status' shows them. Probes, metrics and lease renewals are served above the limit.
+  # the heap size; 'latchkey status -o json' shows them. Probes, metrics and lease renewals are served above the limit.
   #connectionsMax: 4000
   #waitingMax: 3750
   # Until a user exists, forced releases, membership changes and leadership transfers require the admin key. The server

@@ -39,7 +39,7 @@ class CredentialOptionsTest {
     private final Map<String, String> environment = new HashMap<>();
     private HttpServer server;
     private URI api;
-    private volatile String responseBody = "{}";
+    private volatile String responseBody = "{\"namespaces\": []}";
 
     @BeforeEach
     void start() throws IOException {

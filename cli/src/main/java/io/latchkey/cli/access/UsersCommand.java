@@ -9,6 +9,7 @@ import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.CredentialOptions;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.SecretFile;
 import io.latchkey.cli.support.Table;
 import io.latchkey.cli.support.Terminal;
@@ -61,8 +62,8 @@ public final class UsersCommand extends CommandGroup {
 
     /** The base of the user commands, which distinguish a user's new password from the caller's own. */
     private abstract static class UserCommand extends AdminCommand {
-        void post(String path, Object body) throws InterruptedException {
-            send("POST", path, body);
+        void post(String path, Record body) throws InterruptedException {
+            send("POST", path, body, NoContent.class);
         }
 
         /** Returns whether to revoke the user's tokens, or nothing if the server must ask. */

@@ -1,16 +1,12 @@
 package io.latchkey.cli.data;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.JsonField;
 import io.latchkey.server.backup.DataVerifier;
 import io.latchkey.server.backup.JournalDivergence;
 import io.latchkey.server.backup.OfflineServerData;
@@ -28,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,19 +75,27 @@ public final class InspectCommand extends CommandGroup {
         @Override
         protected int run() throws IOException {
             OfflineServerData data = read(directory);
-            ObjectNode json = json(data);
-            Function<JsonNode, String> name =
-                    each -> Path.of(each.path("file").asText()).getFileName().toString();
-            List<String> lines = new ArrayList<>(Table.of("SEGMENT, RECORDS, VALID=counted, BYTES, AFTER, UP TO=last")
-                    .with("SEGMENT", name)
-                    .rows(json.path("segments"))
-                    .lines());
+            Table segments = new Table("SEGMENT", "RECORDS", "VALID", "BYTES", "AFTER", "UP TO");
+            for (SegmentReport each : data.journal().segments()) {
+                segments.row(
+                        each.file().getFileName().toString(),
+                        String.valueOf(each.records()),
+                        String.valueOf(each.counted()),
+                        String.valueOf(each.bytes()),
+                        zxid(each.base()),
+                        zxid(each.last()));
+            }
+            Table snapshots = new Table("SNAPSHOT", "ZXID", "BYTES", "INTACT");
+            for (SnapshotReport each : data.snapshots()) {
+                snapshots.row(
+                        each.file().getFileName().toString(),
+                        zxid(each.zxid()),
+                        String.valueOf(each.bytes()),
+                        each.problem() == null ? "yes" : "NO");
+            }
+            List<String> lines = new ArrayList<>(segments.lines());
             lines.add("");
-            lines.addAll(Table.of("SNAPSHOT, ZXID, BYTES, INTACT=sound")
-                    .with("SNAPSHOT", name)
-                    .with("INTACT", each -> each.path("problem").isNull() ? "yes" : "NO")
-                    .rows(json.path("snapshots"))
-                    .lines());
+            lines.addAll(snapshots.lines());
             lines.add("");
             JournalReport journal = data.journal();
             lines.add("history: " + journal.log().size() + " transactions"
@@ -100,7 +103,7 @@ public final class InspectCommand extends CommandGroup {
                     + (journal.log().isEmpty() ? "" : ", up to " + zxid(journal.last())));
             lines.add("epochs: accepted " + journal.epochs().acceptedEpoch() + ", current "
                     + journal.epochs().currentEpoch() + "; disk label " + label(journal));
-            print(new CommandResult(json, lines));
+            print(new CommandResult(listing(data), lines));
             return reportCorruption(data) ? ExitCode.FAILED : ExitCode.OK;
         }
 
@@ -111,39 +114,56 @@ public final class InspectCommand extends CommandGroup {
                     : disk == 0 ? "0 (a voting member since the cluster was created)" : Long.toString(disk);
         }
 
-        private static ObjectNode json(OfflineServerData data) {
-            ArrayNode segments = Json.array();
-            for (SegmentReport s : data.journal().segments()) {
-                segments.add(ApiClient.object()
-                        .put("file", s.file().toString())
-                        .put("records", s.records())
-                        .put("counted", s.counted())
-                        .put("bytes", s.bytes())
-                        .put("after", zxid(s.base()))
-                        .put("last", zxid(s.last()))
-                        .put("problem", s.problem()));
-            }
-            ArrayNode snapshots = Json.array();
-            for (SnapshotReport s : data.snapshots()) {
-                snapshots.add(ApiClient.object()
-                        .put("file", s.file().toString())
-                        .put("zxid", zxid(s.zxid()))
-                        .put("bytes", s.bytes())
-                        .put("problem", s.problem()));
-            }
+        private record Listing(Journal journal, List<Segment> segments, List<Snapshot> snapshots) {}
+
+        private record Journal(
+                int transactions,
+                String floor,
+                String last,
+                long acceptedEpoch,
+                long currentEpoch,
+                long disk,
+                @JsonField(writeNull = true) @Nullable String problem) {}
+
+        private record Segment(
+                String file,
+                int records,
+                int counted,
+                long bytes,
+                String after,
+                String last,
+                @JsonField(writeNull = true) @Nullable String problem) {}
+
+        private record Snapshot(
+                String file,
+                String zxid,
+                long bytes,
+                @JsonField(writeNull = true) @Nullable String problem) {}
+
+        private static Listing listing(OfflineServerData data) {
             JournalReport journal = data.journal();
-            ObjectNode all = ApiClient.object();
-            all.putObject("journal")
-                    .put("transactions", journal.log().size())
-                    .put("floor", zxid(journal.floor()))
-                    .put("last", zxid(journal.last()))
-                    .put("acceptedEpoch", journal.epochs().acceptedEpoch())
-                    .put("currentEpoch", journal.epochs().currentEpoch())
-                    .put("disk", journal.epochs().disk())
-                    .put("problem", journal.problem());
-            all.set("segments", segments);
-            all.set("snapshots", snapshots);
-            return all;
+            return new Listing(
+                    new Journal(
+                            journal.log().size(),
+                            zxid(journal.floor()),
+                            zxid(journal.last()),
+                            journal.epochs().acceptedEpoch(),
+                            journal.epochs().currentEpoch(),
+                            journal.epochs().disk(),
+                            journal.problem()),
+                    journal.segments().stream()
+                            .map(s -> new Segment(
+                                    s.file().toString(),
+                                    s.records(),
+                                    s.counted(),
+                                    s.bytes(),
+                                    zxid(s.base()),
+                                    zxid(s.last()),
+                                    s.problem()))
+                            .toList(),
+                    data.snapshots().stream()
+                            .map(s -> new Snapshot(s.file().toString(), zxid(s.zxid()), s.bytes(), s.problem()))
+                            .toList());
         }
     }
 
@@ -157,6 +177,13 @@ public final class InspectCommand extends CommandGroup {
                 "Exit codes: 0 no corruption, 1 corruption or no data found, 2 usage error."
             })
     static final class VerifyData extends InspectingCommand {
+        private record Verdict(
+                boolean sound,
+                long replayed,
+                List<String> problems,
+                @Nullable String zxid,
+                @Nullable String digest) {}
+
         @Parameters(paramLabel = "DIR", description = InspectingCommand.DIRECTORY)
         private Path directory = Path.of("");
 
@@ -165,11 +192,12 @@ public final class InspectCommand extends CommandGroup {
             DataVerifier found = DataVerifier.of(read(directory));
             boolean sound = found.problems().isEmpty();
             DataTree tree = found.tree();
-            ObjectNode json = ApiClient.object().put("sound", sound).put("replayed", found.replayed());
-            found.problems().forEach(json.putArray("problems")::add);
-            if (tree != null) {
-                json.put("zxid", zxid(tree.zxid())).put("digest", Long.toHexString(tree.digest()));
-            }
+            Verdict json = new Verdict(
+                    sound,
+                    found.replayed(),
+                    found.problems(),
+                    tree == null ? null : zxid(tree.zxid()),
+                    tree == null ? null : Long.toHexString(tree.digest()));
             List<String> lines = new ArrayList<>(found.problems());
             lines.add((sound ? "OK: no corruption found; " : "CORRUPT: ") + found.replayed() + " transactions replayed"
                     + (tree == null
@@ -240,23 +268,25 @@ public final class InspectCommand extends CommandGroup {
             return data.directory() + " " + (last.isEmpty() ? "has no transactions" : "ends at " + last);
         }
 
-        private static ObjectNode json(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
-            ObjectNode json = ApiClient.object()
-                    .put("compared", difference.compared())
-                    .put("after", zxid(difference.after()))
-                    .put("upTo", zxid(difference.upTo()))
-                    .put("lastOfFirst", zxid(one.journal().last()))
-                    .put("lastOfSecond", zxid(two.journal().last()));
+        private record Comparison(
+                int compared,
+                String after,
+                String upTo,
+                String lastOfFirst,
+                String lastOfSecond,
+                @JsonField(writeNull = true) @Nullable Difference difference) {}
+
+        private record Difference(String zxid, String first, String second) {}
+
+        private static Comparison json(OfflineServerData one, OfflineServerData two, JournalDivergence difference) {
             JournalDivergence.Mismatch first = difference.first();
-            if (first == null) {
-                json.putNull("difference");
-            } else {
-                json.putObject("difference")
-                        .put("zxid", zxid(first.zxid()))
-                        .put("first", first.left())
-                        .put("second", first.right());
-            }
-            return json;
+            return new Comparison(
+                    difference.compared(),
+                    zxid(difference.after()),
+                    zxid(difference.upTo()),
+                    zxid(one.journal().last()),
+                    zxid(two.journal().last()),
+                    first == null ? null : new Difference(zxid(first.zxid()), first.left(), first.right()));
         }
     }
 
@@ -294,9 +324,7 @@ public final class InspectCommand extends CommandGroup {
                                 + "; see 'latchkey inspect list'");
             }
             if (asJson()) {
-                ArrayNode all = Json.array();
-                found.forEach(report -> all.add(json(report)));
-                printJson(all);
+                printJson(found.stream().map(ShowTransaction::json).toList());
             } else {
                 found.forEach(this::print);
             }
@@ -341,26 +369,37 @@ public final class InspectCommand extends CommandGroup {
             }
         }
 
-        private static ObjectNode json(TxnReport report) {
-            ObjectNode json = ApiClient.object()
-                    .put("zxid", zxid(report.zxid()))
-                    .put("bytes", report.bytes())
-                    .put("inHistory", report.inHistory())
-                    .put("file", report.position().file().toString())
-                    .put("record", report.position().ordinal())
-                    .put("endOffset", report.position().endOffset());
+        private record Transaction(
+                String zxid,
+                int bytes,
+                boolean inHistory,
+                String file,
+                long record,
+                long endOffset,
+                @JsonField(inline = true) @Nullable Content content,
+                @Nullable String config) {}
+
+        private record Content(String what, int originServer, String session, long timeMs, String digest) {}
+
+        private static Transaction json(TxnReport report) {
             TxnRecord txn = report.txn();
-            if (txn != null) {
-                json.put("what", TxnFormatter.of(txn.txn()))
-                        .put("originServer", txn.originServer())
-                        .put("session", "0x" + Long.toHexString(txn.sessionId()))
-                        .put("timeMs", txn.timeMs())
-                        .put("digest", Long.toHexString(txn.digest()));
-            }
-            if (report.config() != null) {
-                json.put("config", report.config().toString());
-            }
-            return json;
+            Content content = txn == null
+                    ? null
+                    : new Content(
+                            TxnFormatter.of(txn.txn()),
+                            txn.originServer(),
+                            "0x" + Long.toHexString(txn.sessionId()),
+                            txn.timeMs(),
+                            Long.toHexString(txn.digest()));
+            return new Transaction(
+                    zxid(report.zxid()),
+                    report.bytes(),
+                    report.inHistory(),
+                    report.position().file().toString(),
+                    report.position().ordinal(),
+                    report.position().endOffset(),
+                    content,
+                    Objects.toString(report.config(), null));
         }
     }
 

@@ -148,7 +148,9 @@ public final class MessageReader {
     private long integer(@Nullable Object json, long typeMin, long typeMax, JsonField options) {
         long min = isRequest ? Math.max(typeMin, options.min()) : typeMin;
         long max = isRequest ? Math.min(typeMax, options.max()) : typeMax;
-        if (json instanceof Integer || json instanceof Long) {
+        // JSON Schema counts 6.0e4 as an integer, and clients compute durations as floating-point numbers.
+        boolean whole = json instanceof Double real && real == Math.rint(real) && Math.abs(real) < 0x1p53;
+        if (whole || json instanceof Integer || json instanceof Long) {
             long number = ((Number) json).longValue();
             if (number >= min && number <= max) {
                 return number;

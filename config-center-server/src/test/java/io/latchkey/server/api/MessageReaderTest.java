@@ -84,6 +84,11 @@ class MessageReaderTest {
     }
 
     @Test
+    void a_whole_floating_point_number_is_an_integer() {
+        assertThat(MessageReader.request(parse("{'size':6.0}"), Part.class)).isEqualTo(new Part(6));
+    }
+
+    @Test
     void response_may_have_unknown_fields_but_must_have_required_ones() {
         assertThat(MessageReader.response(parse("{'size':10,'newer':1}"), Part.class))
                 .isEqualTo(new Part(10));
