@@ -1,6 +1,7 @@
 package io.latchkey.server.http.locks;
 
 import io.latchkey.server.api.locks.AcquireRequest;
+import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpConfig;
@@ -10,6 +11,11 @@ import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LeaseService;
+import io.latchkey.server.membership.ClusterCapacity;
+import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.membership.FeatureLevels;
+import io.latchkey.server.monitoring.ClusterStatus;
+import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.security.authz.AccessPolicy;
@@ -17,6 +23,7 @@ import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.RequestOrigin;
+import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.tree.Request;
 import io.vertx.core.Future;
@@ -32,9 +39,14 @@ public final class SimLockRoutes {
     /** Components that lock requests do not use are null. */
     public SimLockRoutes(LocalTreeView view, ZabServer engine, SessionIds ids) {
         LeaseService leases = new LeaseService(ids, 1, Integer.MAX_VALUE, 0);
+        // A rejection names the data limit.
+        ClusterStatus status = new ClusterStatus(
+                engine::status, new ClusterCapacity(new MemoryBudget(128 << 20)), new FeatureLevels(1));
+        ClusterView cluster =
+                new ClusterView(new ClusterMembers(QuorumConfig.majorityOf(1)), status, null, null, null, null);
         HttpDependencies dependencies = new HttpDependencies(
-                engine, null, null, null, null, null, null, null, null, leases, null, null, null, null, Map.of(), null,
-                null, null);
+                engine, cluster, null, null, null, null, null, null, null, leases, null, null, null, null, Map.of(),
+                null, null, null);
         HttpLoopContext loop = new HttpLoopContext(
                 HttpConfig.of("simulated", 0, 1),
                 dependencies,
