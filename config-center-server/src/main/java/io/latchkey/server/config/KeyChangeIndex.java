@@ -18,13 +18,15 @@ public final class KeyChangeIndex {
                     (KeyChange change) -> change.revision().zxid())
             .thenComparing(change -> change.key().key());
 
+    private KeyChangeIndex() {}
+
     /**
      * Returns the latest change of each key modified after a transaction, oldest first.
      *
      * @param max the maximum number of changes
      * @return empty if there are more, or if the history is incomplete, in which case the client must reload everything
      */
-    public Optional<List<KeyChange>> changesAfter(ConfigTree config, String namespace, long zxid, int max) {
+    public static Optional<List<KeyChange>> changesAfter(ConfigTree config, String namespace, long zxid, int max) {
         if (zxid < prunedUpTo(config, namespace)) {
             return Optional.empty();
         }
@@ -38,7 +40,7 @@ public final class KeyChangeIndex {
      * @param zxid the transaction, or 0 for the latest
      * @return empty if there are none
      */
-    public List<KeyChange> changedBy(ConfigTree config, String namespace, long zxid) {
+    public static List<KeyChange> changedBy(ConfigTree config, String namespace, long zxid) {
         long wanted = zxid == 0 ? lastZxid(config, namespace) : zxid;
         Stream<@Nullable String> keys = keysAfter(config, namespace, wanted - 1).stream()
                 .filter(key -> key != null && lastZxid(config, new ConfigKey(namespace, key)) == wanted);
@@ -46,7 +48,7 @@ public final class KeyChangeIndex {
     }
 
     /** Returns the latest change of each key that has a history, oldest first. */
-    public List<KeyChange> latest(ConfigTree config, String namespace) {
+    public static List<KeyChange> latest(ConfigTree config, String namespace) {
         return resolve(config, namespace, keysAfter(config, namespace, 0).stream())
                 .orElse(List.of());
     }

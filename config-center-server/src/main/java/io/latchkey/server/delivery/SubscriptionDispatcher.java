@@ -48,13 +48,9 @@ public final class SubscriptionDispatcher implements LoopObserver {
     /** Set if the server stopped serving or transactions were missed, so that feeds must catch up from the tree. */
     private boolean needsCatchUp;
 
-    /**
-     * The caller must register the hub as an observer of the view.
-     *
-     * @param history the index shared by all event loops
-     */
-    public SubscriptionDispatcher(Vertx vertx, KeyChangeIndex history, LocalTreeView view, Host host) {
-        this(new LoopSource(vertx, history, view), host);
+    /** The caller must register the hub as an observer of the view. */
+    public SubscriptionDispatcher(Vertx vertx, LocalTreeView view, Host host) {
+        this(new LoopSource(vertx, view), host);
     }
 
     SubscriptionDispatcher(FeedSource source, Host host) {
@@ -209,7 +205,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
     }
 
     /** The source backed by one of the server's event loops. */
-    private record LoopSource(Vertx vertx, KeyChangeIndex history, LocalTreeView view) implements FeedSource {
+    private record LoopSource(Vertx vertx, LocalTreeView view) implements FeedSource {
         private static final Logger log = LoggerFactory.getLogger(LoopSource.class);
 
         @Override
@@ -242,7 +238,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
         public Future<Optional<List<KeyChange>>> missedChanges(
                 DataTree tree, String namespace, long notified, int max) {
             ConfigTree config = new ConfigTree(tree);
-            return vertx.executeBlocking(() -> history.changesAfter(config, namespace, notified, max), false)
+            return vertx.executeBlocking(() -> KeyChangeIndex.changesAfter(config, namespace, notified, max), false)
                     .onFailure(e -> log.error(
                             "cannot send the changes of {} after {} to clients; will retry", namespace, notified, e));
         }

@@ -3,6 +3,7 @@ package io.latchkey.server.http;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
@@ -125,7 +126,8 @@ final class ApiRouter {
         List<Endpoint> all = new ArrayList<>(endpoints(loop, streams, shared.subscribers(), shared.openApi()));
         all.addAll(adapter.endpoints());
         this.endpoints = List.copyOf(all);
-        PendingOutput output = new PendingOutput(shared.dependencies().ledger());
+        PendingOutput output =
+                new PendingOutput(shared.dependencies().ledger(), FanOutScheduler.on(vertx.getOrCreateContext()));
         vertx.setPeriodic(PendingOutput.SWEEP_MS, timer -> output.sweep());
         this.limiter = new RequestLimiter(loop, output, endpoints);
     }

@@ -6,7 +6,6 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
-import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
@@ -75,7 +74,6 @@ public final class HttpApi {
                         AdminUi.find(),
                         openApi(),
                         new KeyIndex(),
-                        new KeyChangeIndex(),
                         new AtomicLong(),
                         new HttpSubscribers(
                                 dependencies.deliveries(),
@@ -230,7 +228,7 @@ public final class HttpApi {
 
         private Future<?> listen(LocalTreeView attached, HttpReadTracker reads) {
             HttpConfig config = shared.config();
-            SubscriptionDispatcher events = new SubscriptionDispatcher(vertx, shared.history(), attached, reads);
+            SubscriptionDispatcher events = new SubscriptionDispatcher(vertx, attached, reads);
             attached.addObserver(events);
             hub = events;
             HttpLoopContext loop = new HttpLoopContext(

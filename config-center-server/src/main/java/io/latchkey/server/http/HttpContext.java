@@ -1,7 +1,6 @@
 package io.latchkey.server.http;
 
 import io.latchkey.server.common.SharedPort;
-import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.http.support.AdapterFactory;
@@ -25,7 +24,6 @@ record HttpContext(
         AdminUi ui,
         Buffer openApi,
         KeyIndex keys,
-        KeyChangeIndex history,
 
         AtomicLong exposedZxid,
         HttpSubscribers subscribers,

@@ -129,8 +129,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     public Future<?> start() {
         LocalTreeView v = LocalTreeView.attach(context, server.engine);
         view = v;
-        feeds = new SubscriptionDispatcher(
-                vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // See turnEnded().
+        feeds = new SubscriptionDispatcher(vertx, v, new SubscriptionDispatcher.Host() {}); // See turnEnded().
         subscriptions = new LoopSubscriptions(
                 vertx, v, feeds, server.keys, server.deliveries, server.memory.watches, readAuditCache);
         PasswordChecker signIns = server.signIn.passwords();

@@ -6,7 +6,6 @@ import io.latchkey.server.common.ClientShares;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.membership.ClusterMembers;
@@ -66,8 +65,6 @@ public final class ZkServer {
     private final AtomicLong sessionChanges = new AtomicLong();
     private final ActiveAlerts alerts = new ActiveAlerts();
     final TraceMask trace = new TraceMask();
-    /** Used by clients that have missed configuration changes. */
-    final KeyChangeIndex changes = new KeyChangeIndex();
     /** Used by clients that load all values. */
     final KeyIndex keys = new KeyIndex();
 

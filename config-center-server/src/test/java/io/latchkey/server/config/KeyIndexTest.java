@@ -26,7 +26,6 @@ class KeyIndexTest {
     private final Leader leader = new Leader(new RevisionRule(new HistoryLimits(3, 10_000, 4)), new ReleaseRule(8))
             .as(new Caller(List.of(), true));
     private final KeyIndex index = new KeyIndex();
-    private final KeyChangeIndex changes = new KeyChangeIndex();
 
     KeyIndexTest() {
         leader.submit(folder("/config/app"));
@@ -60,8 +59,8 @@ class KeyIndexTest {
         assertThat(ReleasedKeys.after(leader.tree(), "app", release -> release.czxid() <= before))
                 .extracting(ReleasedKeys::names)
                 .isEqualTo(Set.of("k7"));
-        assertThat(names(changes.changedBy(config(), "app", 0))).containsExactly("k7");
-        assertThat(changes.changedBy(config(), "app", before)).hasSize(99);
+        assertThat(names(KeyChangeIndex.changedBy(config(), "app", 0))).containsExactly("k7");
+        assertThat(KeyChangeIndex.changedBy(config(), "app", before)).hasSize(99);
     }
 
     @Test
@@ -77,7 +76,7 @@ class KeyIndexTest {
         Release release = ReleaseStore.of(leader.tree(), "app").get(2);
         assertThat(release).isNotNull().extracting(Release::unnamed).isNotEqualTo(0);
         assertThat(index.under(config(), "app", "")).hasSize(301);
-        assertThat(changes.changesAfter(config(), "app", before, 1_000).orElseThrow())
+        assertThat(KeyChangeIndex.changesAfter(config(), "app", before, 1_000).orElseThrow())
                 .hasSize(300);
     }
 
@@ -112,9 +111,9 @@ class KeyIndexTest {
                                 .toList());
             }
             long since = earlier.tree().zxid();
-            changes.changesAfter(config(), "app", since, 100)
+            KeyChangeIndex.changesAfter(config(), "app", since, 100)
                     .ifPresent(missed -> assertThat(missed)
-                            .isEqualTo(changes.latest(config(), "app").stream()
+                            .isEqualTo(KeyChangeIndex.latest(config(), "app").stream()
                                     .filter(change -> change.revision().zxid() > since)
                                     .toList()));
         }

@@ -137,7 +137,6 @@ final class SimulatedServer {
     }
 
     private final class Source implements SubscriptionDispatcher.FeedSource {
-        private final KeyChangeIndex history = new KeyChangeIndex();
 
         @Override
         public DataTree tree() {
@@ -178,7 +177,7 @@ final class SimulatedServer {
             workerTasks.add(() -> {
                 DataTree read = mutation == SubscriptionMutation.HISTORY_TOO_NEW ? tree() : tree;
                 Optional<List<KeyChange>> missed =
-                        history.changesAfter(new ConfigTree(read), namespace, afterZxid, max);
+                        KeyChangeIndex.changesAfter(new ConfigTree(read), namespace, afterZxid, max);
                 boolean loses = mutation == SubscriptionMutation.HISTORY_INCOMPLETE;
                 done.complete(loses ? missed.map(all -> all.subList(Math.min(1, all.size()), all.size())) : missed);
             });

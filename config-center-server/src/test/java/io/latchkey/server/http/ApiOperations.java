@@ -1,7 +1,6 @@
 package io.latchkey.server.http;
 
 import io.latchkey.server.common.SharedPort;
-import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
@@ -31,8 +30,7 @@ public final class ApiOperations {
                 new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, new ScriptedEngine())) {
             LocalTreeView view = LocalTreeView.attach(standalone.vertx().getOrCreateContext(), standalone.engine());
             HttpReadTracker reads = new HttpReadTracker(view, new AtomicLong());
-            SubscriptionDispatcher hub =
-                    new SubscriptionDispatcher(standalone.vertx(), new KeyChangeIndex(), view, reads);
+            SubscriptionDispatcher hub = new SubscriptionDispatcher(standalone.vertx(), view, reads);
             HttpLoopContext loop = new HttpLoopContext(
                     config,
                     standalone.dependencies,

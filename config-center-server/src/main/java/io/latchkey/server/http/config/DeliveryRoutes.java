@@ -60,7 +60,6 @@ public final class DeliveryRoutes {
     private static final int POLL_INTERVAL_MS = 20;
 
     private final HttpLoopContext loop;
-    private final KeyChangeIndex changes = new KeyChangeIndex();
     private final DeliveryTable deliveries;
     private final LongSupplier nanoClock;
     private final ReconnectWindow reconnects;
@@ -111,7 +110,7 @@ public final class DeliveryRoutes {
                         DeliverySubject.ofKeys(config, request.caller(), namespace, List.of(key), List.of(), zxid),
                         false);
             }
-            List<KeyChange> changed = changes.changedBy(config, namespace, zxid);
+            List<KeyChange> changed = KeyChangeIndex.changedBy(config, namespace, zxid);
             if (changed.isEmpty() && zxid != 0) {
                 throw ProblemException.notFound("zxid " + zxid + " is not a change to namespace '" + namespace
                         + "', or all of its keys have been overwritten since");
@@ -144,7 +143,7 @@ public final class DeliveryRoutes {
 
     /** Includes the deleted keys that the history retains. */
     private List<String> allKeys(ConfigTree config, String namespace) {
-        return changes.latest(config, namespace).stream()
+        return KeyChangeIndex.latest(config, namespace).stream()
                 .map(change -> change.key().key())
                 .toList();
     }

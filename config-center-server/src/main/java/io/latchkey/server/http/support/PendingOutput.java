@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.Reservation;
@@ -22,6 +23,7 @@ public final class PendingOutput {
     private final RateLimitedLogger log = new RateLimitedLogger(PendingOutput.class);
 
     final MemoryLedger ledger;
+    final FanOutScheduler writes;
     private final Map<Integer, List<Payload>> byLength = new HashMap<>();
     private final Set<ResponseQueue> busy = new HashSet<>();
 
@@ -37,7 +39,9 @@ public final class PendingOutput {
         }
     }
 
-    public PendingOutput(MemoryLedger ledger) {
+    /** @param writes paces the writes of large payloads */
+    public PendingOutput(MemoryLedger ledger, FanOutScheduler writes) {
+        this.writes = writes;
         this.ledger = ledger;
     }
 

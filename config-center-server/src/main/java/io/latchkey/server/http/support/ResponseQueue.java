@@ -43,6 +43,7 @@ public final class ResponseQueue {
     private long connectionSentBytes;
     private boolean mayYield;
     private boolean pumping;
+    private boolean awaitingTurn;
     private boolean full;
     private boolean ending;
     private boolean discarded;
@@ -131,8 +132,16 @@ public final class ResponseQueue {
         }
         pumping = true;
         try {
-            while (!discarded && !unwritten.isEmpty() && !response.closed() && writeSlice()) {
-                // Continue until the window is full.
+            while (!awaitingTurn && canWrite()) {
+                if (unwritten.element().shared() == null) {
+                    writeSlice();
+                } else {
+                    awaitingTurn = true;
+                    output.writes.run(this::writeInTurn);
+                }
+            }
+            if (awaitingTurn && !discarded && !response.closed()) {
+                commitHead();
             }
             if (response.closed()) {
                 discard();
@@ -144,15 +153,28 @@ public final class ResponseQueue {
         }
     }
 
-    /** While the send buffers are full, the window shrinks to what the fixed cost of a connection covers. */
-    private boolean writeSlice() {
-        int window = output.ledger.sendBuffers.isFull() ? BufferCharge.SMALL_BYTES : WINDOW_BYTES;
-        if (inFlightBytes > window / 2 || tryYield()) {
-            return false;
+    /** Sockets accept megabytes at once, so the copies for many fast clients would occupy the event loop. */
+    private void writeInTurn() {
+        awaitingTurn = false;
+        if (canWrite()) {
+            writeSlice();
         }
+        pump();
+    }
+
+    /** While the send buffers are full, the window shrinks to what the fixed cost of a connection covers. */
+    private int window() {
+        return output.ledger.sendBuffers.isFull() ? BufferCharge.SMALL_BYTES : WINDOW_BYTES;
+    }
+
+    private boolean canWrite() {
+        return !discarded && !unwritten.isEmpty() && !response.closed() && inFlightBytes <= window() / 2 && !tryYield();
+    }
+
+    private void writeSlice() {
         Entry entry = unwritten.element();
         int from = offset;
-        int to = (int) Math.min(entry.bytes().length(), from + window - inFlightBytes - WRITE_BYTES);
+        int to = (int) Math.min(entry.bytes().length(), from + Math.max(1, window() - inFlightBytes - WRITE_BYTES));
         boolean last = to == entry.bytes().length();
         offset = last ? 0 : to;
         if (last) {
@@ -162,7 +184,6 @@ public final class ResponseQueue {
         inFlightBytes += bytes;
         windowCharge.resize(inFlightBytes);
         response.write(entry.bytes().slice(from, to)).onComplete(done -> sent(bytes, last, done.succeeded()));
-        return true;
     }
 
     /** Waits outside the codec, where a lease renewal would be queued behind the bodies of all earlier streams. */
@@ -171,10 +192,15 @@ public final class ResponseQueue {
             return false;
         }
         slot.yielding.add(this);
-        if (!response.headWritten()) {
-            response.writeHead(); // From here on, a failure aborts the response instead of replacing it.
-        }
+        commitHead();
         return true;
+    }
+
+    /** From here on, a failure aborts the response instead of replacing it. */
+    private void commitHead() {
+        if (!response.headWritten()) {
+            response.writeHead();
+        }
     }
 
     private void sent(int bytes, boolean last, boolean succeeded) {

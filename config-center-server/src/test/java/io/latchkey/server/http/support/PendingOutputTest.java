@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.vertx.core.buffer.Buffer;
@@ -15,7 +16,7 @@ class PendingOutputTest {
     /** Has 4 MB for responses. */
     private final MemoryLedger ledger = new MemoryLedger(new MemoryBudget(64 * MB));
 
-    private final PendingOutput output = new PendingOutput(ledger);
+    private final PendingOutput output = new PendingOutput(ledger, new FanOutScheduler(() -> 0, Runnable::run));
 
     private static Buffer megabyte(char content) {
         return Buffer.buffer(String.valueOf(content).repeat(MB));

@@ -25,11 +25,6 @@ public record ClientNamespaceView(
         return reader.canReadAny();
     }
 
-    /** Returns whether this equals the view of any client that may read the whole namespace. */
-    boolean isUnfiltered() {
-        return gray.isEmpty() && reader.canReadAll();
-    }
-
     /**
      * Returns a value that is equal for clients that see the same content in these namespaces, or null if permissions
      * filter it. It does not retain the tree.

@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -70,6 +71,8 @@ public final class ConfigContentService {
     /** Bounds the cached results, because clients choose what they request. */
     private static final int CACHE_SIZE_MAX = 1_000;
 
+    private static final int GRAY_VARIANTS_MAX = 4;
+
     private static final long TIDY_MS = TimeUnit.SECONDS.toMillis(15);
 
     /** The values exist as strings, while they are decoded or hashed, and as the response body. */
@@ -86,15 +89,15 @@ public final class ConfigContentService {
     public final SharedEncodings<Buffer> encodings = new SharedEncodings<>(Buffer::length);
     private final RateLimitedLogger log = new RateLimitedLogger(ConfigContentService.class);
     private final AccessStore access = new AccessStore();
-    private final KeyChangeIndex changes = new KeyChangeIndex();
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
     private final PropertyFlattener reader = new PropertyFlattener();
-    /** The documents of whole namespaces, for clients that may read everything and have no gray release. */
-    private final Cache<ZNode, List<PropertyDocument>> namespaceDocuments = Caffeine.newBuilder()
-            .weakKeys()
-            .softValues()
-            .executor(Runnable::run)
-            .build();
+    /** The documents of whole namespaces by gray values, for clients that may read everything. */
+    private final Cache<ZNode, Map<Map<String, KeyChange>, List<PropertyDocument>>> namespaceDocuments =
+            Caffeine.newBuilder()
+                    .weakKeys()
+                    .softValues()
+                    .executor(Runnable::run)
+                    .build();
 
     private final Cache<byte[], String> md5s = Caffeine.newBuilder()
             .weakKeys()
@@ -300,7 +303,7 @@ public final class ConfigContentService {
     private Optional<List<String>> changedKeys(DataTree tree, Since since) {
         return GrayReleaseStore.changedAt(tree, since.namespace()) > since.zxid()
                 ? Optional.empty()
-                : changes.changesAfter(new ConfigTree(tree), since.namespace(), since.zxid(), CHANGES_MAX)
+                : KeyChangeIndex.changesAfter(new ConfigTree(tree), since.namespace(), since.zxid(), CHANGES_MAX)
                         .map(all ->
                                 all.stream().map(change -> change.key().key()).toList());
     }
@@ -380,11 +383,18 @@ public final class ConfigContentService {
      */
     public List<PropertyDocument> documents(ClientNamespaceView namespace) {
         namespace.reader().requireUnprotected(_ -> true);
-        List<PropertyDocument> documents = ExpansionBudget.temporary(() -> namespace.isUnfiltered()
-                ? namespaceDocuments.get(namespace.node(), unread -> read(namespace))
-                : read(namespace));
+        List<PropertyDocument> documents = ExpansionBudget.temporary(
+                () -> namespace.reader().canReadAll() ? readShared(namespace) : read(namespace));
         documents.forEach(PropertyDocument::charge); // A response needs this memory even if they were cached.
         return documents;
+    }
+
+    private List<PropertyDocument> readShared(ClientNamespaceView namespace) {
+        var byGray = namespaceDocuments.get(namespace.node(), _ -> new ConcurrentHashMap<>());
+        if (byGray.size() > GRAY_VARIANTS_MAX) {
+            byGray.clear();
+        }
+        return byGray.computeIfAbsent(namespace.gray(), _ -> read(namespace));
     }
 
     private List<PropertyDocument> read(ClientNamespaceView namespace) {
