@@ -24,7 +24,11 @@ final class TrainingRun {
     /** The only argument of a training run. */
     static final String FLAG = "--training-run";
 
-    private static final String BODY = "{\"key\": \"key\", \"value\": \"value\", \"version\": 1, \"keys\": []}";
+    /** Has the fields of the responses to {@code get}, {@code put} and {@code ls}, so that their records are loaded. */
+    private static final String BODY = """
+            {"namespace": "app", "key": "key", "version": 1, "kind": "PUT", "author": "", "comment": "", "timeMs": 1,
+             "zxid": "1", "bytes": 5, "value": "value", "encoding": "utf-8", "changed": true, "namespaces": []}""";
+
     private static final String RESPONSE = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Type: application/json\r\n"
             + "Content-Length: " + BODY.length() + "\r\n\r\n" + BODY;
 
