@@ -19,7 +19,7 @@ for /f "tokens=2 delims=.+- " %%v in ('call "%_LATCHKEY_JAVA%" --full-version 2^
 if %_LATCHKEY_JAVA_VERSION% lss 25 goto no_java
 if "%~1" == "server" goto server
 if "%~1" == "dev" goto server
-set "_LATCHKEY_OPTIONS=--sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+set "_LATCHKEY_OPTIONS=--sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true"
 if not defined LATCHKEY_JAVA_OPTS if not defined JAVA_TOOL_OPTIONS if not defined JDK_JAVA_OPTIONS if not defined _JAVA_OPTIONS goto command
 rem A command may inherit a server's collector, agents, ports and log files, so a first JVM selects the options that both
 rem can share. If a JVM cannot even start without the variables, they stay as they are.

@@ -61,7 +61,7 @@ public final class MessageReader {
         @Nullable Object[] arguments = new Object[message.components().size()];
         for (int i = 0; i < arguments.length; i++) {
             Field field = message.components().get(i);
-            if (field.options().inline()) {
+            if (field.inline()) {
                 arguments[i] = inlined(members, field);
             } else {
                 path.add(field.name());
@@ -91,8 +91,7 @@ public final class MessageReader {
                 && type == String.class
                 && field.isRequired()
                 && !field.options().mayBeEmpty();
-        boolean acceptsNull =
-                !field.isRequired() && (!isRequest || field.options().writeNull());
+        boolean acceptsNull = !field.isRequired() && (!isRequest || field.writeNull());
         boolean absent =
                 json == null && (!members.containsKey(field.name()) || (acceptsNull && type != Optional.class));
         if (needsText && (absent || "".equals(json))) {

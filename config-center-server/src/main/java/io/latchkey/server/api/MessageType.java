@@ -26,10 +26,18 @@ public final class MessageType {
         }
     };
 
-    /** One component of the record. */
-    public record Field(String name, Type type, boolean nullable, JsonField options, Method accessor) {
+    /** One component of the record. It copies the options that every response needs, because annotations are slow. */
+    public record Field(
+            String name,
+            Type type,
+            boolean nullable,
+            boolean writeNull,
+            boolean omitEmpty,
+            boolean inline,
+            JsonField options,
+            Method accessor) {
         public boolean isRequired() {
-            return !nullable && !options.omitEmpty();
+            return !nullable && !omitEmpty;
         }
 
         /** Returns the records that this inlined component can have. */
@@ -58,6 +66,9 @@ public final class MessageType {
                     options.name().isEmpty() ? component.getName() : options.name(),
                     component.getGenericType(),
                     component.getAnnotatedType().isAnnotationPresent(Nullable.class),
+                    options.writeNull(),
+                    options.omitEmpty(),
+                    options.inline(),
                     options,
                     component.getAccessor());
             field.accessor().setAccessible(true);
@@ -103,22 +114,32 @@ public final class MessageType {
     /** Returns the members of a record's JSON object. Records among their values are not converted. */
     public static Map<String, @Nullable Object> members(Record message) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        addMembers(message, members);
+        visit(message, (name, value) -> {
+            members.put(name, value);
+            return 0;
+        });
         return members;
     }
 
-    private static void addMembers(Record message, Map<String, @Nullable Object> members) {
+    /** Receives one member of a JSON object, and returns a number to add up, such as its length. */
+    public interface MemberVisitor<E extends Exception> {
+        long visit(String name, @Nullable Object value) throws E;
+    }
+
+    /** Visits the {@link #members} without building a map, and returns the sum. */
+    public static <E extends Exception> long visit(Record message, MemberVisitor<E> visitor) throws E {
+        long sum = 0;
         for (Field field : of(message.getClass()).components) {
             Object value = get(message, field);
-            if (value == null ? !field.options().writeNull() : field.options().omitEmpty() && isEmpty(value)) {
-                continue;
-            }
-            switch (value) {
-                case Record part when field.options().inline() -> addMembers(part, members);
-                case Optional<?> present -> members.put(field.name(), present.orElse(null));
-                case null, default -> members.put(field.name(), value);
+            if (value == null) {
+                sum += field.writeNull() ? visitor.visit(field.name(), null) : 0;
+            } else if (field.inline()) {
+                sum += visit((Record) value, visitor);
+            } else if (!field.omitEmpty() || !isEmpty(value)) {
+                sum += visitor.visit(field.name(), value instanceof Optional<?> held ? held.orElse(null) : value);
             }
         }
+        return sum;
     }
 
     private static boolean isEmpty(Object value) {

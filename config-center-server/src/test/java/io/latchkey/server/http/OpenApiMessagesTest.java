@@ -183,7 +183,7 @@ class OpenApiMessagesTest {
         checked.add(type);
         for (Field field : MessageType.of(type).components()) {
             String where = type.getSimpleName() + "." + field.name();
-            if (field.options().inline()) {
+            if (field.inline()) {
                 boolean mayBeAbsent =
                         optional || field.nullable() || field.alternatives().size() > 1;
                 field.alternatives().forEach(part -> compareFields(part, schema, request, mayBeAbsent));
@@ -194,11 +194,11 @@ class OpenApiMessagesTest {
             }
             Schema property = new Schema(schema.properties.get(field.name()));
             boolean required = !optional && field.isRequired();
-            boolean alwaysWritten = required || (!optional && field.options().writeNull());
+            boolean alwaysWritten = required || (!optional && field.writeNull());
             if (schema.required.contains(field.name()) ? !alwaysWritten : required) {
                 mismatches.add(where + " is required only in " + (required ? "the record" : "openapi.yaml"));
             }
-            boolean allowsNull = field.options().writeNull() || rawType(field.type()) == Optional.class;
+            boolean allowsNull = field.writeNull() || rawType(field.type()) == Optional.class;
             if (allowsNull != property.types.contains("null") && !property.types.isEmpty()) {
                 mismatches.add(where + " may be null only in " + (allowsNull ? "the record" : "openapi.yaml"));
             }

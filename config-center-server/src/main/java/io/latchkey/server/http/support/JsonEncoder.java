@@ -39,7 +39,6 @@ public final class JsonEncoder {
 
     private static @Nullable Object unwrap(@Nullable Object json) {
         return switch (json) {
-            case Record message -> MessageType.members(message);
             case Enum<?> constant -> constant.toString();
             case JsonObject object -> object.getMap();
             case JsonArray array -> array.getList();
@@ -50,6 +49,15 @@ public final class JsonEncoder {
     private static void write(@Nullable Object json, JsonGenerator generator) throws IOException {
         Object value = unwrap(json);
         switch (value) {
+            case Record message -> {
+                generator.writeStartObject();
+                MessageType.visit(message, (name, member) -> {
+                    generator.writeFieldName(name);
+                    write(member, generator);
+                    return 0;
+                });
+                generator.writeEndObject();
+            }
             case Map<?, ?> members -> {
                 generator.writeStartObject();
                 for (Map.Entry<?, ?> member : members.entrySet()) {
@@ -78,6 +86,8 @@ public final class JsonEncoder {
     public static long length(@Nullable Object json) {
         long length = 2;
         switch (unwrap(json)) {
+            case Record message ->
+                length += MessageType.visit(message, (name, value) -> name.length() + length(value) + 4);
             case Map<?, ?> members -> {
                 for (Map.Entry<?, ?> member : members.entrySet()) {
                     length += length(member.getKey()) + length(member.getValue()) + 2;
@@ -108,6 +118,8 @@ public final class JsonEncoder {
     /** Estimates the heap that the values use before they are encoded. The names are usually constants. */
     static long heapBytes(@Nullable Object json) {
         return switch (unwrap(json)) {
+            case Record message ->
+                COLLECTION_BYTES + MessageType.visit(message, (name, value) -> MEMBER_BYTES + heapBytes(value));
             case Map<?, ?> members -> collectionBytes(members.values());
             case List<?> elements -> collectionBytes(elements);
             case String text -> ExpansionBudget.bytes(text);
