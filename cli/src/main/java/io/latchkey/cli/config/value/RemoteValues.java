@@ -6,6 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.access.AccessExplanation;
 import io.latchkey.server.api.config.KeyEntry;
 import io.latchkey.server.api.config.KeyRevision;
 import io.latchkey.server.api.config.KeyValues;
@@ -154,19 +155,20 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
     public static void checkReadPermission(ApiClient client, KeyName from, boolean empty, Consumer<String> notes)
             throws InterruptedException {
         String target = "config:" + from.namespace() + "/" + from.key();
-        JsonNode decision;
+        AccessExplanation decision;
         try {
-            decision = client.get("/access/explain?verb=read&target=" + KeyName.encode(target));
+            decision =
+                    client.get("/access/explain?verb=read&target=" + KeyName.encode(target), AccessExplanation.class);
         } catch (CliException e) {
             if (e.isTemporary()) {
                 throw e;
             }
             return; // A proxy may not forward this request. The read itself reports other failures.
         }
-        if (decision.path("allowed").asBoolean(true)) {
+        if (decision.allowed()) {
             return;
         }
-        if (empty && !decision.path("some").asBoolean()) {
+        if (empty && !decision.some()) {
             throw new AccessDeniedException(
                     "permission denied: you may not read any key of '" + from + "'; nothing was changed");
         }

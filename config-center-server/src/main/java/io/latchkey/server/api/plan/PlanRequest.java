@@ -45,6 +45,8 @@ public record PlanRequest(
             throw new IllegalArgumentException("\"prune\" requires \"prefix\", which is empty for the whole namespace");
         } else if (more && changes.isEmpty()) {
             throw new IllegalArgumentException("\"more\" requires \"changes\"");
+        } else if (zxid != null && !zxid.matches("\\d{1,18}")) {
+            throw new IllegalArgumentException("\"zxid\" must be that of the first page, but is '" + zxid + "'");
         }
     }
 

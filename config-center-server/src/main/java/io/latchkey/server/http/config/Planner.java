@@ -11,6 +11,7 @@ import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.release.PointInTime;
 import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseStore;
@@ -68,8 +69,8 @@ final class Planner {
         this.limit = limit;
         this.reader = loop.reader(config.tree(), caller).bulk(namespace);
         String zxid = request.zxid();
-        this.live =
-                NamespaceState.of(config, namespace, zxid == null ? null : PointInTimeRoutes.pointInTime(loop, zxid));
+        this.live = NamespaceState.of(
+                config, namespace, zxid == null ? null : new PointInTime.AtZxid(Long.parseLong(zxid)));
     }
 
     Plan plan() {

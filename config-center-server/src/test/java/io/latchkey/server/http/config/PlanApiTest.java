@@ -99,6 +99,9 @@ class PlanApiTest {
         Plan third = plan("paged/plan", rest + ", 'after': '" + second.next() + "'");
         assertThat(steps(third)).containsExactly("DELETE e 1");
         assertThat(third.next()).isNull();
+        assertThat(steps(plan("paged/plan", changes("a=1") + ", 'zxid': '0'")))
+                .as("the first page of a new cluster")
+                .containsExactly("ADD a");
     }
 
     @Test
