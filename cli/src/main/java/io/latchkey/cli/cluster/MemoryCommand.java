@@ -1,19 +1,18 @@
 package io.latchkey.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ConfirmationOption;
 import io.latchkey.cli.support.Table;
+import io.latchkey.server.api.locks.ClearLocksRequest;
+import io.latchkey.server.api.locks.ClearLocksResponse;
 import io.latchkey.server.api.memory.FreeMemoryRequest;
 import io.latchkey.server.api.memory.FreedMemory;
 import io.latchkey.server.api.memory.MemoryUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -125,18 +124,18 @@ public final class MemoryCommand extends ApiCommand {
                 confirm("end all minimum holds" + (withData ? " and delete all data" : "") + " under " + prefix
                         + "? The work that they protect can then run again.");
             }
-            Map<String, Object> body =
-                    Map.of("prefix", prefix.replaceFirst("^/locks/", ""), "reason", reason, "withData", withData);
+            ClearLocksRequest body = new ClearLocksRequest(prefix.replaceFirst("^/locks/", ""), reason, withData);
             long minHolds = 0;
             long znodes = 0;
-            JsonNode step;
+            ClearLocksResponse step;
             do {
-                step = send("POST", "/locks/clear", body);
-                minHolds += step.path("minHolds").asLong();
-                znodes += step.path("znodes").asLong();
-            } while (step.path("more").asBoolean());
+                step = send("POST", "/locks/clear", body, ClearLocksResponse.class);
+                minHolds += step.minHolds();
+                znodes += step.znodes();
+            } while (step.more());
+            record Cleared(long minHolds, long znodes) {}
             return new CommandResult(
-                    ApiClient.object().put("minHolds", minHolds).put("znodes", znodes),
+                    new Cleared(minHolds, znodes),
                     "Minimum holds ended: " + minHolds + ". Znodes deleted: " + znodes + ".");
         }
     }

@@ -1,6 +1,5 @@
 package io.latchkey.server.rollout;
 
-import io.latchkey.protocol.HealthReport;
 import io.latchkey.server.api.rollout.OnCrash;
 import io.latchkey.server.api.rollout.RolloutEvent.Cause;
 import java.util.ArrayList;
@@ -69,14 +68,8 @@ record Harm(
         List<String> names = InstanceNames.of(harmed);
         if (rejecting.isEmpty()) {
             return new Harm(Cause.CRASHED, InstanceNames.describe(names) + " crashed", "", names, first);
-        } else if (first.status() == ProcessReport.Status.UNHEALTHY
-                && first.reason().startsWith(HealthReport.CRASHED)) {
-            return new Harm(
-                    Cause.CRASHED,
-                    first.name() + " crashed",
-                    first.reason().substring(HealthReport.CRASHED.length()),
-                    names,
-                    first);
+        } else if (first.status() == ProcessReport.Status.UNHEALTHY && first.crash() != null) {
+            return new Harm(Cause.CRASHED, first.name() + " crashed", first.crash(), names, first);
         }
         return first.status() == ProcessReport.Status.REJECTED
                 ? new Harm(Cause.REJECTED, first.name() + " rejected " + first.key(), first.reason(), names, first)

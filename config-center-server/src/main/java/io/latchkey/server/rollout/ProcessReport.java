@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current delivery status of a rollout's values in one process. Processes are distinguished by their client IDs, because
@@ -38,6 +39,7 @@ import java.util.Set;
  * @param sinceMs see {@link DeliveryAck#sinceMs}
  * @param key the key that it rejects or does not use, or empty
  * @param reason its reason for that, or empty
+ * @param crash the cause of a crash that it has reported, or null
  */
 public record ProcessReport(
         long id,
@@ -54,7 +56,8 @@ public record ProcessReport(
         SubscriberPresence presence,
         Status status,
         String key,
-        String reason) {
+        String reason,
+        @Nullable String crash) {
     static final String PARENT_LABEL = "latchkey.parent";
 
     /** If the subscriptions of a process differ, the first status takes precedence. */
@@ -98,7 +101,8 @@ public record ProcessReport(
                 SubscriberPresence.LOST,
                 Status.OFFLINE,
                 "",
-                "");
+                "",
+                null);
     }
 
     public boolean isConnected() {
@@ -191,25 +195,25 @@ public record ProcessReport(
                 decisive == null
                         ? ""
                         : decisive.encodedReason()
-                                .substring(status == Status.UNHEALTHY ? HealthReport.UNHEALTHY.length() : 0));
+                                .substring(status == Status.UNHEALTHY ? HealthReport.UNHEALTHY.length() : 0),
+                decisive == null ? null : HealthReport.crash(decisive));
     }
 
     /** An HTTP client stays listed as connected for a while after reporting its crash, and must not become a canary. */
     private static boolean hasCrashedEarlier(DeliveryAck ack, GrayRelease gray) {
         return ack.presence() == SubscriberPresence.CONNECTED
                 && ack.refused().stream()
-                        .anyMatch(each -> each.kind() == DeliveryRemark.Kind.REFUSED
-                                && each.version() != gray.version()
+                        .anyMatch(each -> each.version() != gray.version()
                                 && each.version() != DeliveryRemark.GONE
-                                && each.reason().startsWith(HealthReport.UNHEALTHY + HealthReport.CRASHED));
+                                && HealthReport.crash(each) != null);
     }
 
     private static Status statusOf(DeliveryRemark remark) {
         return switch (remark.kind()) {
-            case REFUSED -> remark.reason().startsWith(HealthReport.UNHEALTHY) ? Status.UNHEALTHY : Status.REJECTED;
+            case REFUSED -> HealthReport.isUnhealthy(remark) ? Status.UNHEALTHY : Status.REJECTED;
             case RESTART -> Status.RESTART;
             case OVERRIDDEN -> Status.OVERRIDDEN;
-            case UNCONFIRMED -> remark.reason().startsWith(HealthReport.NOT_READY) ? Status.UNREADY : Status.RESTART;
+            case UNCONFIRMED -> HealthReport.isNotReady(remark) ? Status.UNREADY : Status.RESTART;
             case UNREAD, RECYCLED, LOST -> Status.APPLIED;
         };
     }
@@ -232,7 +236,8 @@ public record ProcessReport(
                 presence.compareTo(other.presence) <= 0 ? presence : other.presence,
                 first.status,
                 first.key,
-                first.reason);
+                first.reason,
+                first.crash);
     }
 
     /** Returns this report for a process that no server lists any longer. */
@@ -252,7 +257,8 @@ public record ProcessReport(
                 SubscriberPresence.LOST,
                 Status.OFFLINE,
                 "",
-                "");
+                "",
+                null);
     }
 
     /** Returns the instances that exited cleanly, or have acknowledged this zxid on all their connections. */
