@@ -2,8 +2,8 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.Json;
 import io.latchkey.client.internal.config.SharedMap;
@@ -101,7 +101,7 @@ final class DirectoryMirror implements MirroredFiles {
     }
 
     private void save() throws IOException {
-        ObjectNode json = ApiClient.object().put("v", FORMAT).put("source", source);
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("v", FORMAT).put("source", source);
         files.forEach(json.putArray("files")::add);
         folders.forEach(json.putArray("folders")::add);
         if (!stagedPaths.isEmpty() || !pendingDeletions.isEmpty()) {

@@ -1,8 +1,5 @@
 package io.latchkey.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.AuthenticationRequiredException;
@@ -10,7 +7,11 @@ import io.latchkey.cli.support.Background;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.client.internal.config.SharedMap;
+import io.latchkey.server.api.subscription.SubscriptionRequest;
+import io.latchkey.server.api.subscription.SubscriptionRequest.Rejection;
+import io.latchkey.server.api.subscription.SubscriptionUpdate;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,12 +41,15 @@ final class InstanceSubscription {
     private static final int HELD_MAX = 1_000;
 
     private final KeyName source;
-    private final ObjectNode identity;
+    private final String application;
+    private final String instance;
+    private final Map<String, String> labels;
     private final Consumer<String> output;
+    private String id = UUID.randomUUID().toString();
     private long sequence;
     private @Nullable ApiClient registeredWith;
     private @Nullable ClientCredentials registeredToken;
-    private JsonNode lastRejected = ApiClient.object().arrayNode();
+    private List<Rejection> lastRejected = List.of();
     private SharedMap<String, RemoteValues.Value> values = SharedMap.empty();
     /** The version of each key that a gray release sets or deletes. */
     private Map<String, Integer> grayVersions = Map.of();
@@ -72,12 +76,9 @@ final class InstanceSubscription {
             KeyName source, String application, String instance, Map<String, String> labels, Consumer<String> output) {
         this.source = source;
         this.output = output;
-        this.identity = ApiClient.object()
-                .put("id", UUID.randomUUID().toString())
-                .put("prefix", source.key())
-                .put("application", application)
-                .put("instance", instance);
-        labels.forEach(identity.putObject("labels")::put);
+        this.application = application;
+        this.instance = instance;
+        this.labels = labels;
     }
 
     /** Returns the values as of one release, by full key. */
@@ -115,7 +116,10 @@ final class InstanceSubscription {
 
     /** Fails if the caller may not read the source, or unless the omitted keys were deleted. Registers no instance. */
     void confirmAbsence(ApiClient client) throws InterruptedException {
-        post(client, request().put("id", UUID.randomUUID().toString()).put("closed", true), Duration.ZERO);
+        post(
+                client,
+                request(UUID.randomUUID().toString(), "", omitted, Duration.ZERO, false, List.of(), true),
+                NoContent.class);
     }
 
     /** Protects the files of these full keys like values that this process has received. */
@@ -151,31 +155,29 @@ final class InstanceSubscription {
 
     /** Reports the status and waits for changes. After a failure, the values are unchanged. */
     void poll(ApiClient client, Duration wait, Status status) throws InterruptedException {
-        JsonNode page = send(client, omitted.isEmpty() ? cursor : "", wait, status);
+        SubscriptionUpdate page = send(client, omitted.isEmpty() ? cursor : "", wait, status);
         SharedMap<String, RemoteValues.Value> next = values;
         Map<String, Integer> gray = new HashMap<>(grayVersions);
         boolean missing = isNamespaceMissing();
         Set<String> unconfirmed = null;
         while (true) {
-            if (page.path("replaced").asBoolean()) {
+            if (page.replaced()) {
                 output.accept("the cluster's data was replaced, for example by restoring a backup: reloading all keys");
             }
-            if (page.path("reset").asBoolean()) {
+            if (page.reset()) {
                 unconfirmed = unconfirmed == null ? heldKeys() : unconfirmed;
                 next = SharedMap.empty();
                 gray.clear();
-                missing = !page.path("namespaceExists").asBoolean(true);
+                missing = Boolean.FALSE.equals(page.namespaceExists());
             }
             Map<String, RemoteValues.@Nullable Value> changes = new HashMap<>();
-            for (JsonNode change : page.path("changes")) {
-                int version = change.path("version").asInt();
-                gray.compute(change.path("key").asText(), (key, was) -> version < -1 ? version : null);
-                changes.put(
-                        change.path("key").asText(),
-                        change.path("value").isNull() ? null : RemoteValues.Value.of(change));
+            for (SubscriptionUpdate.Change change : page.changes()) {
+                byte[] bytes = change.content().bytes();
+                gray.compute(change.key(), (_, _) -> change.version() < -1 ? change.version() : null);
+                changes.put(change.key(), bytes == null ? null : new RemoteValues.Value(bytes, change.version(), 0));
             }
             next = next.with(changes);
-            boolean more = page.path("more").asBoolean();
+            boolean more = page.more();
             if (!more && unconfirmed != null) {
                 omitted.forEach(unconfirmed::remove);
                 omitted = missing(unconfirmed, next);
@@ -185,10 +187,10 @@ final class InstanceSubscription {
                 inherited = List.of();
                 grayVersions = gray;
                 namespaceMissing = missing;
-                cursor = page.path("cursor").asText();
+                cursor = page.cursor();
                 return;
             }
-            page = send(client, more ? page.path("cursor").asText() : "", Duration.ZERO, status);
+            page = send(client, more ? page.cursor() : "", Duration.ZERO, status);
         }
     }
 
@@ -203,17 +205,22 @@ final class InstanceSubscription {
         }
     }
 
-    private JsonNode send(ApiClient client, String from, Duration wait, Status status) throws InterruptedException {
+    private SubscriptionUpdate send(ApiClient client, String from, Duration wait, Status status)
+            throws InterruptedException {
         client.refreshToken();
         if (previousIdentity(client) != null) {
             close(); // Otherwise a rollout would count the previous identity as a crashed instance.
             registeredWith = null;
             registeredToken = null;
-            identity.put("id", UUID.randomUUID().toString());
+            id = UUID.randomUUID().toString();
         }
-        ObjectNode body = request(status).put("cursor", from).put("waitMs", wait.toMillis());
-        lastRejected = body.path("rejected");
-        JsonNode page = post(client, body, wait);
+        lastRejected = status.rejected().stream()
+                .map(key -> new Rejection(key, versionOf(key), status.reason()))
+                .toList();
+        SubscriptionUpdate page = post(
+                client,
+                request(id, from, omitted, wait, status.pending(), lastRejected, false),
+                SubscriptionUpdate.class);
         registeredWith = client;
         registeredToken = client.fileToken();
         return page;
@@ -227,35 +234,48 @@ final class InstanceSubscription {
                 : registeredToken;
     }
 
-    /** Sends a request that lists the omitted keys. */
-    private JsonNode post(ApiClient client, ObjectNode body, Duration wait) throws InterruptedException {
-        String path = source.namespaceApiPath() + "/subscriptions";
-        if (!omitted.isEmpty()) {
-            omitted.forEach(body.putArray("held")::add);
-        }
+    private <T extends Record> T post(ApiClient client, SubscriptionRequest request, Class<T> response)
+            throws InterruptedException {
         try {
-            return client.poll(path, body, wait);
+            return exchange(client, request, response);
         } catch (AuthenticationRequiredException e) {
             registeredToken = null; // A rejected token cannot close its registration.
             throw e;
         }
     }
 
-    private ObjectNode request(Status status) {
-        ObjectNode body = request().put("pending", status.pending());
-        ArrayNode rejected = body.putArray("rejected");
-        for (String key : status.rejected()) {
-            RemoteValues.Value value = values.get(key);
-            rejected.addObject()
-                    .put("key", key)
-                    .put("version", value == null ? grayVersions.getOrDefault(key, -1) : value.version())
-                    .put("reason", status.reason());
-        }
-        return body;
+    private <T extends Record> T exchange(ApiClient client, SubscriptionRequest request, Class<T> response)
+            throws InterruptedException {
+        return client.poll(
+                source.namespaceApiPath() + "/subscriptions", request, Duration.ofMillis(request.waitMs()), response);
     }
 
-    private ObjectNode request() {
-        return identity.deepCopy().put("sequence", ++sequence);
+    private int versionOf(String key) {
+        RemoteValues.Value value = values.get(key);
+        return value == null ? grayVersions.getOrDefault(key, -1) : value.version();
+    }
+
+    private SubscriptionRequest request(
+            String subscription,
+            String from,
+            List<String> held,
+            Duration wait,
+            boolean pending,
+            List<Rejection> rejected,
+            boolean closed) {
+        return new SubscriptionRequest(
+                subscription,
+                ++sequence,
+                instance,
+                application,
+                labels,
+                source.key(),
+                from,
+                held,
+                (int) wait.toMillis(),
+                pending,
+                rejected,
+                closed);
     }
 
     private SortedMap<String, RemoteValues.Value> byFullKey(RemoteValues published) {
@@ -288,9 +308,8 @@ final class InstanceSubscription {
         }
         ClientCredentials previous = previousIdentity(registeredWith);
         ApiClient client = previous == null ? registeredWith : registeredWith.withCredentials(previous);
-        ObjectNode body = request().put("pending", true).put("closed", closed).set("rejected", lastRejected);
-        Future<JsonNode> closing = Background.start(
-                "deregister", () -> client.poll(source.namespaceApiPath() + "/subscriptions", body, Duration.ZERO));
+        SubscriptionRequest request = request(id, "", List.of(), Duration.ZERO, true, lastRejected, closed);
+        Future<NoContent> closing = Background.start("deregister", () -> exchange(client, request, NoContent.class));
         try {
             closing.get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -37,14 +37,6 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
                     revision.version(),
                     Long.parseLong(revision.zxid()));
         }
-
-        /** Decodes a change in a response. */
-        public static Value of(JsonNode entry) {
-            return new Value(
-                    ValueFormatter.bytes(entry),
-                    entry.path("version").asInt(),
-                    entry.path("zxid").asLong());
-        }
     }
 
     public RemoteValues {
