@@ -10,8 +10,8 @@ const server = changes => ({ serverId: 1, kind: 'VOTER', role: 'FOLLOWING', stat
 /** @param {string} kind */
 const warned = kind => ({ warnings: [{ kind, message: 'any text' }] });
 
-const HEALTHY = { serving: true, readOnly: false, attention: [], servers: [server({})] };
-const IDLE = { rollouts: [], rejected: [], reviews: [] };
+const HEALTHY = { serving: true, readOnly: false, attention: [], warnings: [], servers: [server({})] };
+const IDLE = { rollouts: [], crashes: [], grayReleases: [], rejected: [], reviews: [] };
 const rejected = [{ namespace: 'shop', key: 'max', instances: 2 }];
 const crashes = [{ namespace: 'shop', release: 2, timeMs: 0, keys: ['max'], instances: 2 }];
 const grayReleases = [{ namespace: 'shop', number: 1, timeMs: 0, keys: ['max'] }];

@@ -1978,7 +1978,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [rollouts, rejected, reviews]
+                required: [rollouts, crashes, grayReleases, rejected, reviews]
                 properties:
                   rollouts:
                     type: array
@@ -4775,7 +4775,7 @@ components:
       allOf:
         - $ref: "#/components/schemas/Audience"
         - type: object
-          required: [number, priority, author, comment, timeMs, approved, keys, applied, pending, refused, offline, restart, overridden, gray, clients]
+          required: [number, version, priority, author, comment, timeMs, approved, keys, applied, pending, refused, offline, restart, overridden, unconfirmed, gray, clients]
           properties:
             number: {type: integer}
             version: {$ref: "#/components/schemas/SeenVersion"}
@@ -4819,7 +4819,7 @@ components:
               type: array
               items:
                 type: object
-                required: [key, before, after]
+                required: [key, outdated, before, after]
                 properties:
                   key: {type: string}
                   outdated: {type: boolean, description: True if the key was published after the gray release started}
@@ -5181,7 +5181,7 @@ components:
         encoding: {$ref: "#/components/schemas/Encoding"}
     PublishedValue:
       type: object
-      required: [value]
+      required: [value, version]
       properties:
         value: {type: [string, "null"], description: Null if the key does not exist}
         encoding: {$ref: "#/components/schemas/Encoding"}

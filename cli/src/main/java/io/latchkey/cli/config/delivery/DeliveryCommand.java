@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.delivery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
@@ -11,6 +10,8 @@ import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.delivery.Delivery;
 import io.latchkey.server.api.delivery.DeliveryClient;
 import io.latchkey.server.api.delivery.DeliveryCounts;
+import io.latchkey.server.api.gray.GrayList;
+import io.latchkey.server.api.gray.GrayStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -107,8 +108,8 @@ public final class DeliveryCommand extends ApiCommand {
             return new CommandResult(report, List.of());
         }
         List<String> lines = lines(report);
-        JsonNode gray = grayReleases(path);
-        if (!gray.path("gray").isEmpty()) {
+        List<GrayStatus> gray = grayReleases(path);
+        if (!gray.isEmpty()) {
             lines.add("gray releases:");
             lines.addAll(ListGrayCommand.lines(gray));
         }
@@ -116,14 +117,14 @@ public final class DeliveryCommand extends ApiCommand {
     }
 
     /** After a loss of data, instances can be subscribed to a namespace that does not exist. */
-    private JsonNode grayReleases(String path) throws InterruptedException {
+    private List<GrayStatus> grayReleases(String path) throws InterruptedException {
         try {
-            return client().get(path + "/gray");
+            return client().get(path + "/gray", GrayList.class).gray();
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
             }
-            return ApiClient.object();
+            return List.of();
         }
     }
 

@@ -1,18 +1,21 @@
 package io.latchkey.cli.config.delivery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.config.Audience;
 import io.latchkey.server.api.config.GrayOverview;
 import io.latchkey.server.api.delivery.DeliveryClient;
+import io.latchkey.server.api.delivery.DeliveryCounts;
+import io.latchkey.server.api.gray.GrayList;
+import io.latchkey.server.api.gray.GrayStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -29,28 +32,35 @@ public final class ListGrayCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray");
-        return new CommandResult(answer, lines(answer));
+        GrayList answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray", GrayList.class);
+        return new CommandResult(answer, lines(answer.gray()));
     }
 
     /** Describes the delivery status of each gray release. */
-    static List<String> lines(JsonNode answer) {
-        List<String> lines =
-                new ArrayList<>(Table.of("NUMBER, KEYS, FOR, APPLIED, PENDING, REFUSED, OFFLINE, AUTHOR, COMMENT")
-                        .with("KEYS", release -> String.join(" ", Table.texts(release.path("keys"), "key")))
-                        .with("FOR", release -> audience(Json.bind(release, Audience.class)))
-                        .rows(answer.path("gray"))
-                        .lines());
-        for (JsonNode release : answer.path("gray")) {
-            for (JsonNode client : release.path("clients")) {
-                if (!COUNTED.contains(client.path("state").asText())) {
-                    lines.add(release.path("number").asText() + ": "
-                            + DeliveryCommand.name(Json.bind(client, DeliveryClient.class)) + ": "
-                            + DeliveryCommand.stateWithReason(Json.bind(client, DeliveryClient.class)));
+    static List<String> lines(List<GrayStatus> releases) {
+        Table table =
+                new Table("NUMBER", "KEYS", "FOR", "APPLIED", "PENDING", "REFUSED", "OFFLINE", "AUTHOR", "COMMENT");
+        List<String> reasons = new ArrayList<>();
+        for (GrayStatus release : releases) {
+            DeliveryCounts counts = release.counts();
+            table.row(
+                    String.valueOf(release.number()),
+                    release.keys().stream().map(GrayStatus.Key::key).collect(Collectors.joining(" ")),
+                    audience(release.audience()),
+                    String.valueOf(counts.applied()),
+                    String.valueOf(counts.pending()),
+                    String.valueOf(counts.refused()),
+                    String.valueOf(counts.offline()),
+                    release.author(),
+                    release.comment());
+            for (DeliveryClient client : release.clients()) {
+                if (!COUNTED.contains(client.state())) {
+                    reasons.add(release.number() + ": " + DeliveryCommand.name(client) + ": "
+                            + DeliveryCommand.stateWithReason(client));
                 }
             }
         }
-        return lines;
+        return Stream.concat(table.lines().stream(), reasons.stream()).toList();
     }
 
     /** Describes an entry of {@code activeGray} in a response. */

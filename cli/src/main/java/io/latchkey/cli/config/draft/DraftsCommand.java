@@ -33,6 +33,8 @@ import io.latchkey.server.api.draft.DraftDetail;
 import io.latchkey.server.api.draft.DraftInfo;
 import io.latchkey.server.api.draft.DraftList;
 import io.latchkey.server.api.draft.ReviewedDraft;
+import io.latchkey.server.api.gray.GrayDetail;
+import io.latchkey.server.api.gray.GrayStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -360,7 +362,9 @@ public final class DraftsCommand extends CommandGroup {
             int gray = answer.deferral().gray();
             int rollout = answer.deferral().rollout();
             if (gray != 0) {
-                GrayCommand.warnAboutAudience(client().get(name.namespaceApiPath() + "/gray/" + gray), this::printNote);
+                GrayStatus started = client().get(name.namespaceApiPath() + "/gray/" + gray, GrayDetail.class)
+                        .status();
+                GrayCommand.warnAboutAudience(started.audience(), started.clients(), this::printNote);
             }
             CommandResult result = new CommandResult(answer, Publisher.outcome(answer));
             if (rollout != 0 && delivery.timeout() != null) {
@@ -369,7 +373,7 @@ public final class DraftsCommand extends CommandGroup {
             }
             AwaitedChange change = gray != 0
                     ? AwaitedChange.ofGray(name, gray)
-                    : AwaitedChange.ofResponse(name, List.of(), Json.tree(answer));
+                    : AwaitedChange.ofReleases(name, List.of(), List.of(answer.number()));
             return delivery.after(result, this::print, client(), List.of(change));
         }
     }

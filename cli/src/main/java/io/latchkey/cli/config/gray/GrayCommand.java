@@ -1,7 +1,5 @@
 package io.latchkey.cli.config.gray;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryCommand;
 import io.latchkey.cli.config.delivery.DeliveryWait;
@@ -20,20 +18,23 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.NoContent;
 import io.latchkey.cli.support.ValueOutput;
 import io.latchkey.server.api.config.Audience;
-import io.latchkey.server.api.config.EncodedValue;
 import io.latchkey.server.api.config.ReleaseOutcome;
 import io.latchkey.server.api.delivery.DeliveryClient;
 import io.latchkey.server.api.gray.AudienceRequest;
+import io.latchkey.server.api.gray.GrayDetail;
+import io.latchkey.server.api.gray.GrayList;
+import io.latchkey.server.api.gray.GrayPreview;
 import io.latchkey.server.api.gray.GrayRequest;
+import io.latchkey.server.api.gray.GrayStatus;
 import io.latchkey.server.api.gray.PromotionRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -63,13 +64,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class GrayCommand extends CommandGroup {
     /** Warns if a gray release reaches no connected instance, or lists a name that matches none. */
-    public static void warnAboutAudience(JsonNode release, Consumer<String> warn) {
-        Set<String> connected = connectedClients(release)
-                .map(client -> client.path("instance").asText())
-                .collect(Collectors.toSet());
-        List<String> unmatched = release.path("instances")
-                .valueStream()
-                .map(JsonNode::asText)
+    public static void warnAboutAudience(Audience audience, List<DeliveryClient> clients, Consumer<String> warn) {
+        Set<String> connected = connected(clients).map(DeliveryClient::instance).collect(Collectors.toSet());
+        List<String> unmatched = Objects.requireNonNullElse(audience.instances(), List.<String>of()).stream()
                 .filter(name -> !connected.contains(name))
                 .toList();
         if (connected.isEmpty()) {
@@ -80,33 +77,28 @@ public final class GrayCommand extends CommandGroup {
         }
     }
 
-    private static Stream<JsonNode> connectedClients(JsonNode release) {
-        return release.path("clients")
-                .valueStream()
-                .filter(client -> !client.path("state").asText().equals("offline"));
+    private static Stream<DeliveryClient> connected(List<DeliveryClient> clients) {
+        return clients.stream().filter(client -> !client.state().equals("offline"));
     }
 
     /**
-     * Returns a gray release with its delivery status, or a missing node if it does not exist or cannot be read. The
-     * status only serves warnings, so it must not block a caller who has only write permission.
+     * Returns the clients of a gray release, or none if it does not exist or cannot be read. Their status only serves warnings, so it must not block a caller who has only write permission.
      */
-    private static JsonNode status(ApiClient client, String namespace, int number, Consumer<String> warn)
+    private static List<DeliveryClient> clients(ApiClient client, String namespace, int number, Consumer<String> warn)
             throws InterruptedException {
         String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray";
         try {
-            return client.get(path)
-                    .path("gray")
-                    .valueStream()
-                    .filter(release -> release.path("number").asInt() == number)
-                    .findFirst()
-                    .orElse(MissingNode.getInstance());
+            return client.get(path, GrayList.class).gray().stream()
+                    .filter(release -> release.number() == number)
+                    .flatMap(release -> release.clients().stream())
+                    .toList();
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.UNAVAILABLE) {
                 throw e;
             } else if (e.exitCode() != ExitCode.NOT_FOUND) { // The write that follows reports a missing namespace.
                 warn.accept("WARNING: cannot check the delivery status: " + e.getMessage());
             }
-            return MissingNode.getInstance();
+            return List.of();
         }
     }
 
@@ -154,26 +146,31 @@ public final class GrayCommand extends CommandGroup {
                     signature.attribution().signature(), rules, priority, List.of(change.message()), dryRun, "");
             PlanPreview.readDocuments(client(), name, List.of(change))
                     .noteExistingDocuments(signature.values(), this::printNote);
-            JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/gray", check.headers(), body);
-            ForceOption.printWarnings(answer, this::printNote);
-            warnAboutAudience(answer, this::printNote);
-            int count = answer.path("clients").size();
-            String clients = count + (count == 1 ? " instance " : " instances ");
+            String path = name.namespaceApiPath() + "/gray";
             if (dryRun) {
-                List<String> lines = new ArrayList<>(List.of(clients + "would receive it:"));
-                answer.path("clients")
-                        .forEach(client ->
-                                lines.add("  " + DeliveryCommand.name(Json.bind(client, DeliveryClient.class))));
-                return new CommandResult(answer, lines);
+                return describe(client().send("POST", path, check.headers(), body, GrayPreview.class));
             }
-            int number = answer.path("number").asInt();
+            GrayStatus started = client().send("POST", path, check.headers(), body, GrayStatus.class);
+            ForceOption.printWarnings(started.warnings(), this::printNote);
+            warnAboutAudience(started.audience(), started.clients(), this::printNote);
+            int count = started.clients().size();
+            int number = started.number();
             CommandResult result = new CommandResult(
-                    answer,
-                    name.namespace() + " gray release " + number + ": " + clients
-                            + (count == 1 ? "receives it" : "receive it")
+                    started,
+                    name.namespace() + " gray release " + number + ": " + count
+                            + (count == 1 ? " instance receives it" : " instances receive it")
                             + "; publish it to all instances with: latchkey gray promote " + name.namespace() + " "
                             + number);
             return delivery.after(result, this::print, client(), List.of(AwaitedChange.ofGray(name, number)));
+        }
+
+        private CommandResult describe(GrayPreview preview) {
+            warnAboutAudience(preview.audience(), preview.clients(), this::printNote);
+            int count = preview.clients().size();
+            List<String> lines =
+                    new ArrayList<>(List.of(count + (count == 1 ? " instance" : " instances") + " would receive it:"));
+            preview.clients().forEach(client -> lines.add("  " + DeliveryCommand.name(client)));
+            return new CommandResult(preview, lines);
         }
     }
 
@@ -209,24 +206,21 @@ public final class GrayCommand extends CommandGroup {
             Map<String, String> headers = signature.attribution().headers();
             AudienceRequest rules = new AudienceRequest(audience.audience(), null);
             ApiClient client = client();
-            JsonNode before = status(client, namespace, number, this::printNote);
-            JsonNode answer = client.sendJson("PUT", path, headers, rules);
-            warnAboutDropped(before, answer);
-            warnAboutAudience(answer, this::printNote);
+            List<DeliveryClient> before = clients(client, namespace, number, this::printNote);
+            GrayStatus answer = client.send("PUT", path, headers, rules, GrayStatus.class);
+            warnAboutDropped(before, answer.clients());
+            warnAboutAudience(answer.audience(), answer.clients(), this::printNote);
             CommandResult result = new CommandResult(
                     answer,
                     namespace + " gray release " + number + ": "
-                            + answer.path("clients").size() + " instances now receive it");
+                            + answer.clients().size() + " instances now receive it");
             return delivery.after(result, this::print, client, List.of(AwaitedChange.ofGray(name, number)));
         }
 
-        private void warnAboutDropped(JsonNode before, JsonNode after) {
-            Set<String> selected = after.path("clients")
-                    .valueStream()
-                    .map(client -> DeliveryCommand.name(Json.bind(client, DeliveryClient.class)))
-                    .collect(Collectors.toSet());
-            List<String> dropped = connectedClients(before)
-                    .map(client -> DeliveryCommand.name(Json.bind(client, DeliveryClient.class)))
+        private void warnAboutDropped(List<DeliveryClient> before, List<DeliveryClient> after) {
+            Set<String> selected = after.stream().map(DeliveryCommand::name).collect(Collectors.toSet());
+            List<String> dropped = connected(before)
+                    .map(DeliveryCommand::name)
                     .filter(name -> !selected.contains(name))
                     .distinct()
                     .toList();
@@ -256,8 +250,8 @@ public final class GrayCommand extends CommandGroup {
             return namespace().namespaceApiPath() + "/gray/" + number;
         }
 
-        final JsonNode currentStatus() throws InterruptedException {
-            return status(client(), namespace, number, this::printNote);
+        final List<DeliveryClient> currentClients() throws InterruptedException {
+            return clients(client(), namespace, number, this::printNote);
         }
 
         final CommandResult result(@Nullable ReleaseOutcome release, String outcome) {
@@ -290,17 +284,15 @@ public final class GrayCommand extends CommandGroup {
                     result(release, "promoted to all instances; " + Publisher.outcome(release)),
                     this::print,
                     client(),
-                    List.of(AwaitedChange.ofResponse(namespace(), List.of(), Json.tree(release))));
+                    List.of(AwaitedChange.ofReleases(namespace(), List.of(), List.of(release.number()))));
         }
 
         private ReleaseOutcome promote(String path) throws InterruptedException {
             PromotionRequest body = new PromotionRequest(signature.attribution().signature(), Map.of(), force);
-            connectedClients(currentStatus())
-                    .filter(client -> client.path("state").asText().equals("refused"))
-                    .forEach(client ->
-                            printNote("WARNING: " + DeliveryCommand.name(Json.bind(client, DeliveryClient.class))
-                                    + " has rejected this gray release ("
-                                    + DeliveryCommand.stateWithReason(Json.bind(client, DeliveryClient.class)) + ")"));
+            currentClients().stream()
+                    .filter(client -> client.state().equals("refused"))
+                    .forEach(client -> printNote("WARNING: " + DeliveryCommand.name(client)
+                            + " has rejected this gray release (" + DeliveryCommand.stateWithReason(client) + ")"));
             try {
                 ReleaseOutcome release = client().send("POST", path + "/promote", body, ReleaseOutcome.class);
                 ForceOption.printWarnings(release.warnings(), this::printNote);
@@ -315,24 +307,21 @@ public final class GrayCommand extends CommandGroup {
 
         /** Shows the values published since, next to those that promotion would publish. */
         private void compare(String path) throws InterruptedException {
-            for (JsonNode change : client().get(path).path("changes")) {
-                JsonNode live = change.path("before");
-                if (change.path("outdated").asBoolean()) {
-                    String key = change.path("key").asText();
-                    String by = live.path("author").asText() + " "
-                            + live.path("comment").asText();
-                    String label = key + " version " + live.path("version").asText() + " by " + by.strip();
-                    if (signature.values().isShown()) {
-                        String gray = key + " gray release " + path.substring(path.lastIndexOf('/') + 1);
-                        ValueFormatter.diff(
-                                        label,
-                                        Json.bind(live, EncodedValue.class),
-                                        gray,
-                                        Json.bind(change.path("after"), EncodedValue.class))
-                                .forEach(out()::println);
-                    } else {
-                        out().println(label + "; to compare the values, add " + ValueOutput.FLAG);
-                    }
+            GrayDetail release = client().get(path, GrayDetail.class);
+            for (GrayDetail.Difference change : release.changes()) {
+                if (!change.outdated()) {
+                    continue;
+                }
+                GrayDetail.Published live = change.before();
+                String by = live.author() == null ? "" : live.author() + " " + live.comment();
+                String label = change.key() + " version " + live.version() + " by " + by.strip();
+                if (signature.values().isShown()) {
+                    String gray =
+                            change.key() + " gray release " + release.status().number();
+                    ValueFormatter.diff(label, live.content(), gray, change.after())
+                            .forEach(out()::println);
+                } else {
+                    out().println(label + "; to compare the values, add " + ValueOutput.FLAG);
                 }
             }
         }

@@ -1,7 +1,5 @@
 package io.latchkey.server.config.format;
 
-import io.vertx.core.json.JsonObject;
-
 /**
  * A value that does not match its declared format.
  *
@@ -17,16 +15,5 @@ public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault,
         return "'" + key + "' "
                 + (schema ? "does not match its schema: " : "is not valid " + format.displayName() + ": ")
                 + fault.location() + ": " + fault.message();
-    }
-
-    /** Returns the JSON form, in which {@code line} is 0 for a schema violation. */
-    public JsonObject json() {
-        return new JsonObject()
-                .put("key", key)
-                .put("format", format.externalName())
-                .put("line", fault.line())
-                .put("column", fault.column())
-                .put("path", fault.path())
-                .put("message", describe());
     }
 }

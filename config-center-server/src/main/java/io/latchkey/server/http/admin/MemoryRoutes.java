@@ -4,6 +4,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.api.config.Signature;
 import io.latchkey.server.api.memory.FreeMemoryRequest;
 import io.latchkey.server.api.memory.FreedMemory;
 import io.latchkey.server.api.memory.MemoryUsage;
@@ -34,7 +35,6 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -269,7 +269,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
         }
         Future.succeededFuture()
                 .compose(start -> new ConfigWriteService(loop)
-                        .perform(request, ConfigWriteService.provenance(request, new JsonObject()), purge))
+                        .perform(request, ConfigWriteService.provenance(request, Signature.NONE), purge))
                 .onFailure(done::fail)
                 .onSuccess(step -> {
                     if (step.after().tree().zxid() == step.before().tree().zxid()) {

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.protocol.DeliveryRemark;
-import io.latchkey.server.api.MessageType;
+import io.latchkey.server.api.attention.AttentionList;
 import io.latchkey.server.api.delivery.CrashedRelease;
 import io.latchkey.server.api.rollout.RolloutSummary;
 import io.latchkey.server.config.ConfigTree;
@@ -10,6 +10,7 @@ import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryState;
+import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -19,8 +20,6 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,32 +55,28 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
         loop.readInBackground(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             DraftJson drafts = new DraftJson(config, caller, loop.wallClockMs());
-            Stream<JsonObject> rejected =
-                    loop
-                            .dependencies()
-                            .deliveries()
-                            .namespaces((subscriber, ack) -> !ack.refused().isEmpty())
-                            .stream()
+            DeliveryTable deliveries = loop.dependencies().deliveries();
+            Stream<AttentionList.Rejection> rejected =
+                    deliveries.namespaces((subscriber, ack) -> !ack.refused().isEmpty()).stream()
                             .filter(wanted)
                             .flatMap(name -> rejected(config, caller, name));
-            Stream<JsonObject> reviews = config.namespaces().stream()
+            Stream<AttentionList.Review> reviews = config.namespaces().stream()
                     .filter(wanted)
                     .filter(name -> new DraftStore(tree, name).count() > 0
                             && NamespaceSettings.reviewingNamespace(tree, name) != null)
                     .flatMap(name -> reviews(drafts, name));
             Stream<CrashedRelease> crashes =
-                    new CrashAttention(loop.dependencies().deliveries(), caller).list(tree, wanted, loop.wallClockMs());
-            Stream<JsonObject> gray =
+                    new CrashAttention(deliveries, caller).list(tree, wanted, loop.wallClockMs());
+            Stream<AttentionList.Gray> gray =
                     config.namespaces().stream().filter(wanted).flatMap(name -> grayReleases(tree, caller, name));
             Limiter limiter = new Limiter(only == null ? LISTED_MAX : Integer.MAX_VALUE, new TreeMap<>());
-            Function<JsonObject, String> namespace = each -> each.getString(NAMESPACE);
-            JsonObject json = new JsonObject()
-                    .put("rollouts", limiter.first(rollouts.list(tree, caller, wanted), RolloutSummary::namespace))
-                    .put("crashes", limiter.first(crashes, CrashedRelease::namespace))
-                    .put("grayReleases", limiter.first(gray, namespace))
-                    .put("rejected", limiter.first(rejected, namespace))
-                    .put("reviews", limiter.first(reviews, namespace));
-            return ApiResponse.ok(limiter.omitted().isEmpty() ? json : json.put("omitted", limiter.omitted()));
+            return ApiResponse.ok(new AttentionList(
+                    limiter.first(rollouts.list(tree, caller, wanted), RolloutSummary::namespace),
+                    limiter.first(crashes, CrashedRelease::namespace),
+                    limiter.first(gray, AttentionList.Gray::namespace),
+                    limiter.first(rejected, AttentionList.Rejection::namespace),
+                    limiter.first(reviews, review -> review.draft().namespace()),
+                    limiter.omitted()));
         });
     }
 
@@ -100,22 +95,22 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
         }
     }
 
-    private static Stream<JsonObject> grayReleases(DataTree tree, AuthenticatedCaller caller, String namespace) {
+    private static Stream<AttentionList.Gray> grayReleases(
+            DataTree tree, AuthenticatedCaller caller, String namespace) {
         return GrayReleaseStore.read(tree, namespace).stream()
                 .filter(release -> release.rollout() == 0)
-                .flatMap(release -> Stream.of(release.keys().stream()
+                .map(release -> new AttentionList.Gray(
+                        namespace,
+                        release.number(),
+                        release.timeMs(),
+                        release.keys().stream()
                                 .filter(key -> caller.canReadKey(namespace, key))
-                                .toList())
-                        .filter(keys -> !keys.isEmpty())
-                        .map(keys -> new JsonObject()
-                                .put(NAMESPACE, namespace)
-                                .put("number", release.number())
-                                .put("timeMs", release.timeMs())
-                                .put("keys", new JsonArray(keys))));
+                                .toList()))
+                .filter(release -> !release.keys().isEmpty());
     }
 
     /** Omits the reasons, which can quote values and would therefore be audited on every poll. */
-    private Stream<JsonObject> rejected(ConfigTree config, AuthenticatedCaller caller, String namespace) {
+    private Stream<AttentionList.Rejection> rejected(ConfigTree config, AuthenticatedCaller caller, String namespace) {
         Map<String, Set<String>> instances = new TreeMap<>();
         for (DeliveryReport.ClientStatus client :
                 DeliveryRoutes.current(loop, config, namespace).clients()) {
@@ -130,23 +125,22 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
             }
         }
         return instances.entrySet().stream()
-                .map(each -> new JsonObject()
-                        .put(NAMESPACE, namespace)
-                        .put("key", each.getKey())
-                        .put("instances", each.getValue().size()));
+                .map(each -> new AttentionList.Rejection(
+                        namespace, each.getKey(), each.getValue().size()));
     }
 
     /** Describes each request by an outdated draft, or otherwise by its first. */
-    private static Stream<JsonObject> reviews(DraftJson json, String namespace) {
+    private static Stream<AttentionList.Review> reviews(DraftJson json, String namespace) {
         return json
                 .readable(namespace)
                 .collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(drafts -> new JsonObject(MessageType.members(json.summary(drafts.stream()
+                .map(drafts -> new AttentionList.Review(
+                        json.summary(drafts.stream()
                                 .filter(json::isOutdated)
                                 .findFirst()
-                                .orElse(drafts.get(0)))))
-                        .put("drafts", drafts.size()));
+                                .orElse(drafts.get(0))),
+                        drafts.size()));
     }
 }

@@ -1,8 +1,5 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.api.MessageReader;
-import io.latchkey.server.api.MessageType;
-import io.latchkey.server.api.config.Finding;
 import io.latchkey.server.api.config.Signature;
 import io.latchkey.server.change.ConfigChange;
 import io.latchkey.server.change.ConfigWriter;
@@ -16,7 +13,6 @@ import io.latchkey.server.delivery.CanaryCheckedWrite;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.EndedRolloutReport;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -24,10 +20,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,14 +64,13 @@ public record ConfigWriteService(HttpLoopContext loop) {
                         : loop.syncDeliveryStatus().compose(synced -> apply(request, by, checked, answer)));
     }
 
-    /** @param answer builds the response from the applied change, on the event loop */
+    /** @param answer builds the response from the applied change and its warnings, on the event loop */
     Future<ApiResponse> apply(
             ApiRequest request,
             Provenance by,
             ConfigWrite write,
             Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        return perform(request, by, write)
-                .compose(done -> withEndedRollouts(request, done, withWarnings(answer.apply(done), done.warnings())));
+        return perform(request, by, write).compose(done -> withEndedRollouts(request, done, answer.apply(done)));
     }
 
     Future<ApiResponse> withEndedRollouts(ApiRequest request, ConfigWriter.AppliedChange done, ApiResponse response) {
@@ -105,46 +97,6 @@ public record ConfigWriteService(HttpLoopContext loop) {
         return loop.renderRejection(loop.writer().preview(change(request, by, write)), request.caller(), write)
                 .map(preview -> new ConfigWriter.Preview(
                         preview.reviewNeeded(), preview.rolloutNeeded(), visible(request, write, preview.warnings())));
-    }
-
-    // The methods with a JsonObject serve the routes that have no records yet.
-    public void applyAndRespond(
-            ApiRequest request,
-            JsonObject body,
-            ConfigWrite write,
-            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        applyAndRespond(request, signature(body), write, answer);
-    }
-
-    public void promoteAndRespond(
-            ApiRequest request,
-            JsonObject body,
-            ConfigWrite write,
-            Predicate<GrayRelease> promoted,
-            Function<ConfigWriter.AppliedChange, ApiResponse> answer) {
-        promoteAndRespond(request, signature(body), write, promoted, answer);
-    }
-
-    public static Provenance provenance(ApiRequest request, JsonObject body) {
-        return provenance(request, signature(body));
-    }
-
-    private static Signature signature(JsonObject body) {
-        Map<String, Object> fields = new HashMap<>(body.getMap());
-        fields.keySet().retainAll(MessageType.of(Signature.class).fields().keySet());
-        return MessageReader.request(fields, Signature.class);
-    }
-
-    public Future<ApiResponse> dryRun(ApiRequest request, Provenance by, ConfigWrite write, JsonObject answer) {
-        return preview(request, by, write).map(preview -> {
-            if (preview.reviewNeeded()) {
-                answer.put("reviewNeeded", true);
-            }
-            if (preview.rolloutNeeded()) {
-                answer.put("rolloutNeeded", true);
-            }
-            return withWarnings(ApiResponse.ok(answer), preview.warnings());
-        });
     }
 
     private List<ValidationIssue> visible(ApiRequest request, ConfigWrite write, List<ValidationIssue> warnings) {
@@ -190,13 +142,5 @@ public record ConfigWriteService(HttpLoopContext loop) {
             throw ProblemException.badRequest(CHECK + " must be 'refuse' or 'warn', but is '" + word + "'");
         }
         return level;
-    }
-
-    static ApiResponse withWarnings(ApiResponse reply, List<ValidationIssue> findings) {
-        if (findings.isEmpty() || reply.body() == null) {
-            return reply;
-        }
-        List<Finding> warnings = ConfigMessages.findings(findings);
-        return new ApiResponse(reply.status(), reply.headers(), new JsonObject(reply.body()).put("warnings", warnings));
     }
 }

@@ -5,17 +5,24 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 import static java.util.Objects.requireNonNullElse;
 
-import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.config.Audience;
+import io.latchkey.server.api.config.EncodedValue;
 import io.latchkey.server.api.config.ReleaseOutcome;
 import io.latchkey.server.api.gray.AudienceRequest;
+import io.latchkey.server.api.gray.GrayDetail;
+import io.latchkey.server.api.gray.GrayList;
+import io.latchkey.server.api.gray.GrayPreview;
 import io.latchkey.server.api.gray.GrayRequest;
+import io.latchkey.server.api.gray.GrayStatus;
 import io.latchkey.server.api.gray.PromotionRequest;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.common.IpNetwork;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.format.ValidationIssue;
+import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;
@@ -31,6 +38,7 @@ import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -41,8 +49,6 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,8 +62,6 @@ import org.jspecify.annotations.Nullable;
 public record GrayRoutes(HttpLoopContext loop) {
     private static final String GRAY = ConfigRoutes.NAMESPACE + "/gray";
     private static final String ONE = GRAY + "/{number}";
-    private static final String PRIORITY = "priority";
-    private static final String VERSION = BodyFields.VERSION;
 
     /** Every server caches the parsed rules of each gray release. */
     private static final int RULES_MAX = 1_000;
@@ -79,11 +83,11 @@ public record GrayRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         loop.readInBackground(request, tree -> {
             ConfigRoutes.requireNamespace(tree, namespace);
-            JsonArray listed = ApiJson.array(
+            List<GrayStatus> listed = ApiJson.list(
                     GrayReleaseStore.read(tree, namespace).stream()
                             .filter(release -> mayReadSome(request.caller(), release)),
-                    release -> versioned(tree, request.caller(), namespace, release));
-            return ApiResponse.ok(new JsonObject().put("gray", listed));
+                    release -> status(request, tree, release, List.of()));
+            return ApiResponse.ok(new GrayList(listed));
         });
     }
 
@@ -99,61 +103,57 @@ public record GrayRoutes(HttpLoopContext loop) {
                     .orElseThrow(() -> ProblemException.notFound("gray release " + number + " not found in namespace '"
                             + namespace + "'; it may have been promoted or aborted"));
             ConfigReader reader = loop.reader(tree, request.caller());
-            JsonArray values = ApiJson.array(
+            List<GrayDetail.Difference> values = ApiJson.list(
                     release.items().stream().filter(item -> request.caller().canReadKey(item.key())),
-                    item -> new JsonObject()
-                            .put("key", item.key().key())
-                            .put("outdated", GrayReleaseStore.isOutdated(config, release, item))
-                            .put("before", published(reader, config.get(item.key())))
-                            .put("after", ApiJson.value(reader.value(item))));
-            return ApiResponse.ok(
-                    versioned(tree, request.caller(), namespace, release).put("changes", values));
+                    item -> new GrayDetail.Difference(
+                            item.key().key(),
+                            GrayReleaseStore.isOutdated(config, release, item),
+                            published(reader, config.get(item.key())),
+                            EncodedValue.of(reader.value(item))));
+            return ApiResponse.ok(new GrayDetail(status(request, tree, release, List.of()), values));
         });
     }
 
     /** Returns the published value and its author. */
-    private static JsonObject published(ConfigReader reader, @Nullable ConfigKeyEntry live) {
-        return live == null
-                ? ApiJson.value(null).put("version", 0)
-                : ApiJson.value(reader.value(live))
-                        .put("version", live.newest().version())
-                        .put(ReleaseBody.AUTHOR, live.newest().author())
-                        .put(ReleaseBody.COMMENT, live.newest().comment())
-                        .put("timeMs", live.newest().timeMs());
-    }
-
-    /** Includes the version used for conditional updates of the audience. */
-    private JsonObject versioned(DataTree tree, AuthenticatedCaller caller, String namespace, GrayRelease release) {
-        return json(caller, namespace, release)
-                .put(VERSION, GrayReleaseStore.version(tree, namespace, release.number()));
+    private static GrayDetail.Published published(ConfigReader reader, @Nullable ConfigKeyEntry live) {
+        if (live == null) {
+            return new GrayDetail.Published(EncodedValue.of(null), 0, null, null, null);
+        }
+        Revision newest = live.newest();
+        return new GrayDetail.Published(
+                EncodedValue.of(reader.value(live)),
+                newest.version(),
+                newest.author(),
+                newest.comment(),
+                newest.timeMs());
     }
 
     private static boolean mayReadSome(AuthenticatedCaller caller, GrayRelease release) {
         return release.items().stream().anyMatch(item -> caller.canReadKey(item.key()));
     }
 
-    private JsonObject json(AuthenticatedCaller caller, String namespace, GrayRelease release) {
-        JsonArray keys = ApiJson.array(
-                release.items().stream().filter(item -> caller.canReadKey(item.key())),
-                item -> new JsonObject()
-                        .put("key", item.key().key())
-                        .put("kind", item.isDeletion() ? "DELETE" : "PUT"));
-        JsonObject json = release.audience()
-                .json()
-                .put("number", release.number())
-                .put(PRIORITY, release.priority())
-                .put(ReleaseBody.AUTHOR, release.author())
-                .put(ReleaseBody.COMMENT, release.comment())
-                .put("timeMs", release.timeMs())
-                .put("approved", release.provenance().approval().approved())
-                .put("keys", keys);
-        if (release.rollout() != 0) {
-            json.put("rollout", release.rollout());
-        }
-        release.provenance().approval().addNamesTo(json);
+    private GrayStatus status(ApiRequest request, DataTree tree, GrayRelease release, List<ValidationIssue> warnings) {
+        String namespace = request.namespace();
+        List<GrayStatus.Key> keys = ApiJson.list(
+                release.items().stream().filter(item -> request.caller().canReadKey(item.key())),
+                item -> new GrayStatus.Key(item.key().key(), item.isDeletion() ? "DELETE" : "PUT"));
+        Approval approval = release.provenance().approval();
         DeliveryReport report = report(namespace, release);
-        return json.mergeIn(new JsonObject(MessageType.members(DeliveryRoutes.counts(report))))
-                .put("clients", DeliveryRoutes.clients(loop, caller, namespace, report));
+        return new GrayStatus(
+                GrayHistoryJson.audience(release.audience()),
+                release.number(),
+                release.priority(),
+                release.author(),
+                release.comment(),
+                release.timeMs(),
+                approval.approved(),
+                keys,
+                release.rollout(),
+                ConfigMessages.approval(approval),
+                DeliveryRoutes.counts(report),
+                DeliveryRoutes.clients(loop, request.caller(), namespace, report),
+                GrayReleaseStore.version(tree, namespace, release.number()),
+                ConfigMessages.findings(warnings));
     }
 
     /** Returns the delivery status at the selected clients. */
@@ -191,15 +191,16 @@ public record GrayRoutes(HttpLoopContext loop) {
             GrayRelease planned =
                     new GrayRelease(next, audience, priority, Provenance.SERVER, 0, Long.MAX_VALUE, items, 0, "");
             DeliveryReport report = report(namespace, planned);
-            request.respond(ApiResponse.ok(audience.json()
-                    .put("matching", report.clients().size())
-                    .put("clients", DeliveryRoutes.clients(loop, request.caller(), namespace, report))));
+            request.respond(ApiResponse.ok(new GrayPreview(
+                    GrayHistoryJson.audience(audience),
+                    report.clients().size(),
+                    DeliveryRoutes.clients(loop, request.caller(), namespace, report))));
             return;
         }
         new ConfigWriteService(loop).applyAndRespond(request, body.signature(), write, done -> {
             GrayRelease created = Objects.requireNonNullElseGet(
                     write.earlier(done.after().tree()), () -> startedRelease(done, namespace));
-            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, created));
+            return new ApiResponse(201, Map.of(), status(request, done.after().tree(), created, done.warnings()));
         });
     }
 
@@ -252,7 +253,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                     .filter(release -> release.number() == number)
                     .findFirst()
                     .orElseThrow();
-            return ApiResponse.ok(versioned(done.after().tree(), request.caller(), namespace, changed));
+            return ApiResponse.ok(status(request, done.after().tree(), changed, done.warnings()));
         });
     }
 

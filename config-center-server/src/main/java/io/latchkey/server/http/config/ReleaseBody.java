@@ -13,10 +13,8 @@ import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.ReleaseWrite;
 import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.http.support.ApiRequest;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.tree.Submission.Note;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -30,12 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the bodies of requests that publish or restore several keys. */
 public final class ReleaseBody {
-    public static final String AUTHOR = "author";
-    public static final String COMMENT = "comment";
 
-    public static final String OVERRIDE = "override";
-    public static final String IF_CLAIM = "ifClaim";
-    public static final String DRY_RUN = "dryRun";
     /** The maximum size of a single value. */
     static final int VALUE_BYTES_MAX = 1_000_000;
 
@@ -80,17 +73,6 @@ public final class ReleaseBody {
     /** Makes a write conditional on a claim, unless its number is 0. */
     public static ConfigWrite fenced(ConfigWrite write, int claim) {
         return claim == 0 ? write : new KeyClaims.Fenced(write, claim);
-    }
-
-    public static ConfigWrite fenced(ConfigWrite write, JsonObject body) {
-        return fenced(
-                write, body.containsKey(IF_CLAIM) ? BodyFields.number(body, IF_CLAIM, 1, Integer.MAX_VALUE, 0) : 0);
-    }
-
-    public static List<KeyWrite> edits(String namespace, JsonObject body) {
-        ReleaseRequest parsed = MessageReader.request(
-                Map.of("changes", body.getMap().getOrDefault("changes", List.of())), ReleaseRequest.class);
-        return edits(namespace, Objects.requireNonNull(parsed.changes()));
     }
 
     /** Returns whether drafts without a plan are rolled out if that is the default of their namespace. */

@@ -36,7 +36,7 @@ class RecordCodecsTest {
             compat.apollo.ApolloNameResolver compat.nacos.GrpcPayload
             config.format.JsonFlattener config.format.SchemaValidator config.format.SyntaxValidator
             discovery.RegistryLayout
-            http.config.ConfigWriteService http.config.DraftRoutes http.support.JsonBody
+            http.config.DraftRoutes http.support.JsonBody
             http.support.EndedRolloutReport
             monitoring.ServerStatus
             security.oidc.OidcProvider security.oidc.ProviderResponse
