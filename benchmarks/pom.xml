@@ -31,6 +31,16 @@
       <artifactId>lock-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.latchkey</groupId>
+      <artifactId>latchkey-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>4.2.1</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>
     </dependency>

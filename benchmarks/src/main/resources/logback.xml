@@ -5,12 +5,11 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} - %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- Reports the timer of each Redisson client as a leak. -->
-  <logger name="io.netty.util.HashedWheelTimer" level="OFF"/>
   <!-- Apollo's client cannot be stopped, so it keeps warning about servers that a later measurement kills. -->
   <logger name="com.ctrip.framework" level="ERROR"/>
   <!-- Nacos' client logs the interruption of its own threads as an error when the JVM exits. -->
   <logger name="com.alibaba.nacos.common.notify.NotifyCenter" level="OFF"/>
+  <logger name="com.alibaba.nacos.common.remote.client" level="OFF"/>
   <!-- The reconnect benchmark counts lost sessions and locks instead of logging thousands of them. -->
   <logger name="io.latchkey.client.internal.session.ZkSession" level="ERROR"/>
   <logger name="io.latchkey.client.internal.lock.LossLogger" level="ERROR"/>

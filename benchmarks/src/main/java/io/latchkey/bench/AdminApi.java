@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Prepares a cluster through its HTTP API, with the admin key. */
 record AdminApi(String httpUrl, HttpClient client) {
-    private static final String KEY = "of-servers-that-live-for-a-run";
+    static final String KEY = "of-servers-that-live-for-a-run";
+
+    /** The name and password of the first user. */
+    static final String USER = "ann:correct horse";
 
     /** The server flags that this class requires. */
     static final List<String> FLAGS = List.of("--http-enabled", "true", "--http-admin-key", KEY);

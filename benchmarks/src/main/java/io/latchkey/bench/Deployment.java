@@ -5,6 +5,7 @@ import io.latchkey.client.internal.session.SslContextFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import org.apache.curator.framework.AuthInfo;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.ExponentialBackoffRetry;
@@ -39,7 +41,14 @@ record Deployment(
     /** Starts Latchkey with TLS on every port, a peer secret, required authentication and the audit log. */
     static Deployment securedLatchkey(ServerProcessLauncher launcher, String name, Certificates tls)
             throws IOException, InterruptedException {
+        return securedLatchkey(launcher, name, tls, List.of());
+    }
+
+    static Deployment securedLatchkey(
+            ServerProcessLauncher launcher, String name, Certificates tls, List<String> moreFlags)
+            throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(AdminApi.FLAGS);
+        flags.addAll(moreFlags);
         flags.addAll(ServerProcessLauncher.SECRET_FLAGS);
         flags.addAll(List.of(
                 "--client-sign-in-required", "true", "--peers-tls-ca", tls.ca().toString()));
@@ -124,6 +133,10 @@ record Deployment(
                 .connectString(connectString(targets))
                 .retryPolicy(new ExponentialBackoffRetry(RETRY_MS, RETRIES))
                 .zkClientConfig(config)
+                .authorization(
+                        token == null
+                                ? List.of()
+                                : List.of(new AuthInfo("digest", AdminApi.USER.getBytes(StandardCharsets.UTF_8))))
                 .ensembleTracker(false)
                 .build();
         client.start();

@@ -1,304 +1,198 @@
 package io.latchkey.bench;
 
-import io.latchkey.bench.MeasurementSeries.Slice;
+import io.latchkey.bench.GrowthCase.Operation;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
-import org.apache.zookeeper.CreateMode;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures write cost and memory usage as one dimension of the data grows tenfold. */
+/** Finds work that grows faster than its job. */
 @Command(
         name = "growth",
-        description = "Measures one server's CPU time per write and its memory, while the number of znodes, children,"
-                + " watches, keys or waiters grows in steps of a factor of ten.")
+        usageHelpWidth = 110,
+        description = {
+            "Times each feature through each interface, at a usual size and at ten times that, and prints the growth",
+            "next to the growth that the job needs. The last column is the longest renewal of an unrelated lease at",
+            "the larger size. Requires python3 and node for their cases, and openssl for TLS.",
+            "",
+            "Exits with 3 if a case grows more than three times as fast as its job, or a renewal takes a second.",
+            ""
+        })
 final class GrowthCommand extends MeasuringCommand {
-    private static final double MICROS = 1e6;
-    private static final double MIB = 1 << 20;
+    private static final int TOLERANCE = 3;
+    private static final int RENEWAL_MS_MAX = 1_000;
+    private static final int RENEWAL_INTERVAL_MS = 20;
+    private static final int RUNS_MIN = 2;
+
+    /** The servers to measure. */
+    enum Cluster {
+        ONE,
+        THREE,
+        TLS
+    }
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "WHAT",
-            converter = DimensionConverter.class,
-            description = "znodes, children, watches, keys or waiters. Default: all.")
-    private List<GrowthDimension> which = List.of(GrowthDimension.values());
+            paramLabel = "CASE",
+            description = "Run the cases whose names contain this, such as python/ or fan-out. Default: all.")
+    private List<String> names = List.of("");
 
     @Option(
-            names = "--most",
-            defaultValue = "10000000",
-            paramLabel = "N",
-            description = "The largest size to measure. Default: ${DEFAULT-VALUE}, which takes several minutes.")
-    private int most;
+            names = "--cluster",
+            split = ",",
+            paramLabel = "KIND",
+            description = "one server, three servers, or tls: three with TLS and an access token. Default: all.")
+    private List<Cluster> clusters = List.of(Cluster.values());
 
     @Option(
             names = "--seconds",
-            defaultValue = "3",
+            defaultValue = "1",
             paramLabel = "S",
             description = "Measured seconds per size. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
-            names = "--heap",
-            defaultValue = "10g",
-            paramLabel = "SIZE",
-            description = "The server's -Xmx. The data must fit in about half of it. Default: ${DEFAULT-VALUE}.")
-    private String heap = "";
+            names = "--scale",
+            defaultValue = "1",
+            paramLabel = "FACTOR",
+            description = "Multiplies every size. Default: ${DEFAULT-VALUE}.")
+    private double scale;
 
-    /** Converts a name, ignoring case. */
-    static final class DimensionConverter implements ITypeConverter<GrowthDimension> {
-        @Override
-        public GrowthDimension convert(String name) {
-            return GrowthDimension.valueOf(name.toUpperCase(Locale.ROOT));
+    @Option(
+            names = "--value-bytes",
+            defaultValue = "100000",
+            paramLabel = "N",
+            description = "The size of the value in the fan-out cases. Default: ${DEFAULT-VALUE}.")
+    private int valueBytes;
+
+    @Option(names = "--list", description = "List the cases without running them.")
+    private boolean list;
+
+    private int exitCode;
+
+    private List<GrowthCase> cases(String name) {
+        return GrowthCases.all(valueBytes).stream()
+                .filter(each -> each.name().contains(name))
+                .toList();
+    }
+
+    @Override
+    void checkOptions() {
+        check(seconds > 0 && seconds <= 600, "--seconds must be above 0 and at most 600, but is " + seconds);
+        check(scale > 0 && scale <= 100, "--scale must be above 0 and at most 100, but is " + scale);
+        check(
+                valueBytes >= 100 && valueBytes <= 1_000_000,
+                "--value-bytes must be between 100 and 1000000, but is " + valueBytes);
+        names.forEach(name -> check(!cases(name).isEmpty(), "no case is named '" + name + "'; see growth --list"));
+    }
+
+    @Override
+    void measure(ServerProcessLauncher launcher) throws Exception {
+        List<GrowthCase> cases = cases("").stream()
+                .filter(each -> names.stream().anyMatch(each.name()::contains))
+                .toList();
+        if (list) {
+            cases.forEach(
+                    each -> System.out.printf(Locale.ROOT, "%-36s %,d %s%n", each.name(), size(each), each.unit()));
+            return;
+        }
+        System.out.println("| cluster | case | usual size | ms | ms at 10x | **growth** | needed | renewal ms |");
+        System.out.println("| --- | --- | --- | ---: | ---: | :---: | :---: | ---: |");
+        for (Cluster kind : clusters) {
+            try (GrowthCluster cluster = GrowthCluster.start(launcher, kind, repository())) {
+                for (GrowthCase each : cases) {
+                    String row = "| %s | %s | %,d %s | "
+                            .formatted(kind.name().toLowerCase(Locale.ROOT), each.name(), size(each), each.unit());
+                    try {
+                        System.out.println(row + measure(cluster, each));
+                    } catch (UnsupportedOperationException e) {
+                        System.out.println(row + "skipped: " + e.getMessage() + " |");
+                    } catch (IOException | ExecutionException e) {
+                        System.out.println(row + "**failed**: " + e.getMessage() + " |");
+                        exitCode = 1;
+                    }
+                }
+            }
         }
     }
 
     @Override
-    void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        System.out.println("\n| dimension | count | writes/s | server CPU us/write | live heap MB |");
-        System.out.println("| --- | ---: | ---: | ---: | ---: |");
-        for (GrowthDimension growing : which) {
-            for (int size : growing.sizes()) {
-                if (size <= most) {
-                    measure(launcher, growing, size);
-                    BenchMain.deleteAll(launcher.dir().resolve("ready"));
-                }
-            }
-        }
+    int exitCode() {
+        return exitCode;
     }
 
-    private void measure(ServerProcessLauncher launcher, GrowthDimension growing, int size)
-            throws IOException, InterruptedException {
-        GrowthWorkload workload = new GrowthWorkload(growing, size);
-        System.err.println(workload.name() + " ...");
-        try (BenchEnsemble server =
-                        launcher.withJavaOptions(List.of("-Xmx" + heap)).startLatchkey("A", 1, List.of());
-                ZkLoadGenerator loop = ZkLoadGenerator.open(server.servers(), workload)) {
-            loop.runUntil(workload::isGrown);
-            Slice slice = loop.run(seconds, seconds, server::cpuSeconds);
-            System.out.printf(
+    private int size(GrowthCase of) {
+        return (int) Math.max(1, of.size() * scale);
+    }
+
+    /** The usual size runs first for the cases that see all data of the cluster, and last because the code is then warm. */
+    private String measure(GrowthCluster cluster, GrowthCase of) throws Exception {
+        try (GrowthFixture usual = new GrowthFixture(cluster, size(of));
+                GrowthFixture tenfold = new GrowthFixture(cluster, 10 * size(of))) {
+            Operation small = of.setup().prepare(usual);
+            double smallMs = medianMs(small, seconds / 2);
+            Operation large = of.setup().prepare(tenfold);
+            AtomicBoolean done = new AtomicBoolean();
+            FutureTask<Long> renewals = new FutureTask<>(() -> longestRenewalMs(cluster, done));
+            Thread.ofPlatform().daemon().start(renewals);
+            double largeMs;
+            try {
+                largeMs = medianMs(large, seconds);
+            } finally {
+                done.set(true);
+            }
+            long renewalMs = renewals.get();
+            smallMs = Math.min(smallMs, medianMs(small, seconds / 2));
+            double growth = largeMs / smallMs;
+            boolean tooSlow = growth > TOLERANCE * of.needed() || renewalMs >= RENEWAL_MS_MAX;
+            exitCode = tooSlow && exitCode == 0 ? 3 : exitCode;
+            return String.format(
                     Locale.ROOT,
-                    "| %s | %,d | %,.0f | %.1f | %,.0f |%n",
-                    growing.title,
-                    size,
-                    slice.perSecond(),
-                    slice.serverCpuSeconds() * MICROS / slice.operations(),
-                    server.processes().get(0).liveHeapBytes(launcher.javaHome()) / MIB);
+                    "%,.2f | %,.2f | **%.1f** | %d | %,d |%s",
+                    smallMs,
+                    largeMs,
+                    growth,
+                    of.needed(),
+                    renewalMs,
+                    tooSlow ? " too slow" : "");
         }
     }
 
-    /** Grows the data on a server, then writes from a single client, since the writes must be ordered. */
-    static final class GrowthWorkload implements Workload {
-        private static final int ADD = 0;
-        private static final int WRITE = 1;
-
-        private final GrowthDimension growing;
-        private final int size;
-        /** The next item of each client. Equal shares keep every client within the limits of one connection. */
-        private final int[] next;
-
-        private int answered;
-        private long written;
-
-        GrowthWorkload(GrowthDimension growing, int size) {
-            this.growing = growing;
-            this.size = size;
-            this.next = IntStream.range(0, growing.clients(size)).toArray();
+    /** Takes the lower median, so that the first run does not count even if there are only two. */
+    private static double medianMs(Operation operation, double seconds) throws Exception {
+        List<Long> nanos = new ArrayList<>();
+        long end = System.nanoTime() + (long) (seconds * 1e9);
+        while (nanos.size() < RUNS_MIN || System.nanoTime() < end) {
+            operation.reset();
+            long start = System.nanoTime();
+            operation.run();
+            nanos.add(System.nanoTime() - start);
         }
-
-        boolean isGrown() {
-            return answered == size;
-        }
-
-        @Override
-        public String name() {
-            return "%,d %s".formatted(size, growing.title);
-        }
-
-        @Override
-        public int clients() {
-            return next.length;
-        }
-
-        @Override
-        public int depth() {
-            return 64;
-        }
-
-        @Override
-        public void prepare(ZkLoadGenerator loop, List<BenchConnection> clients) throws IOException {
-            growing.prepare(loop, clients.get(0), size);
-        }
-
-        @Override
-        public void issue(ZkLoadGenerator loop, BenchConnection client) {
-            if (next[client.id] < size) {
-                client.send(ADD, growing.add(next[client.id]));
-                next[client.id] += next.length;
-            } else if (isGrown() && client.id == 0) {
-                client.send(WRITE, growing.write(size, written++));
-            }
-        }
-
-        @Override
-        public void onReply(
-                ZkLoadGenerator loop, BenchConnection client, BenchConnection.Request request, ByteBuffer body) {
-            if (request.tag() == ADD) {
-                answered++;
-            } else {
-                loop.record(request.sentNanos());
-            }
-        }
+        nanos.sort(null);
+        return nanos.get((nanos.size() - 1) / 2) / 1e6;
     }
 
-    /** A dimension that can grow, and a write whose cost should not grow with it. */
-    enum GrowthDimension {
-        ZNODES("znodes", 10_000, 10_000_000) {
-            @Override
-            void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
-                super.prepare(loop, client, size);
-                for (int folder = 0; folder * FOLDER < size; folder++) {
-                    loop.call(client, ZkRequestFrames.create(BASE + "/" + folder, DATA));
-                }
-            }
-
-            private String path(long i) {
-                return BASE + "/" + i / FOLDER + "/" + i % FOLDER;
-            }
-
-            @Override
-            byte[] add(int i) {
-                return ZkRequestFrames.create(path(i), DATA);
-            }
-
-            @Override
-            byte[] write(int size, long number) {
-                return ZkRequestFrames.setData(path(number * STRIDE % size), DATA);
-            }
-        },
-
-        CHILDREN("children of one znode", 1_000, 1_000_000) {
-            @Override
-            byte[] add(int i) {
-                return ZkRequestFrames.create(BASE + "/" + i, DATA);
-            }
-
-            @Override
-            byte[] write(int size, long number) {
-                String path = BASE + "/" + (size + number / 2);
-                return number % 2 == 0 ? ZkRequestFrames.create(path, DATA) : ZkRequestFrames.delete(path);
-            }
-        },
-
-        WATCHES("watches", 1_000, 1_000_000) {
-            /** One connection may have 200,000 watches, and a persistent watch counts as two. */
-            @Override
-            int clients(int size) {
-                return 1 + size / 100_000;
-            }
-
-            @Override
-            byte[] add(int i) {
-                return ZkRequestFrames.addPersistentWatch(BASE + "/" + i);
-            }
-
-            /** Each write triggers one event. */
-            @Override
-            byte[] write(int size, long number) {
-                String path = BASE + "/" + number / 2 * STRIDE % size;
-                return number % 2 == 0 ? ZkRequestFrames.create(path, DATA) : ZkRequestFrames.delete(path);
-            }
-        },
-
-        KEYS("keys of a namespace", 100, 100_000) {
-            @Override
-            void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
-                loop.callIgnoringErrors(client, ZkRequestFrames.create("/config", null));
-                loop.call(client, ZkRequestFrames.create(NAMESPACE, null));
-            }
-
-            @Override
-            byte[] add(int i) {
-                return ZkRequestFrames.create(NAMESPACE + "/" + i, DATA);
-            }
-
-            /** Uses a new value each time, since an unchanged value creates no version. */
-            @Override
-            byte[] write(int size, long number) {
-                byte[] value = Long.toString(number).getBytes(StandardCharsets.US_ASCII);
-                return ZkRequestFrames.setData(NAMESPACE + "/" + number * STRIDE % size, value);
-            }
-        },
-
-        WAITERS("waiters of a lock", 10, 100_000) {
-            private String entry(long number) {
-                return BASE + "/lock-%010d".formatted(number);
-            }
-
-            @Override
-            byte[] add(int i) {
-                return ZkRequestFrames.create(entry(i), DATA, CreateMode.EPHEMERAL);
-            }
-
-            /** Either the holder releases or a new waiter joins. */
-            @Override
-            byte[] write(int size, long number) {
-                return number % 2 == 0
-                        ? ZkRequestFrames.delete(entry(number / 2))
-                        : ZkRequestFrames.create(entry(size + number / 2), DATA, CreateMode.EPHEMERAL);
-            }
-        };
-
-        private static final String BASE = "/growing";
-        private static final String NAMESPACE = "/config/growing";
-        private static final int FOLDER = 1_000;
-        /** A prime, so that writes are spread evenly. */
-        private static final long STRIDE = 7_919;
-
-        private static final byte[] DATA = new byte[100];
-
-        /** The label in the result table. */
-        final String title;
-
-        private final int least;
-        private final int most;
-
-        GrowthDimension(String title, int least, int most) {
-            this.title = title;
-            this.least = least;
-            this.most = most;
+    private static long longestRenewalMs(GrowthCluster cluster, AtomicBoolean done) throws Exception {
+        try (GrowthHttp http = cluster.http()) {
+            String lease =
+                    "leases/" + new JsonObject(http.send("POST", "leases", "{\"ttlMs\": 30000}")).getString("lease");
+            long longest = 0;
+            do {
+                long start = System.nanoTime();
+                http.send("PUT", lease + "/keep-alive", "");
+                longest = Math.max(longest, System.nanoTime() - start);
+                TimeUnit.MILLISECONDS.sleep(RENEWAL_INTERVAL_MS);
+            } while (!done.get());
+            http.send("DELETE", lease, "");
+            return TimeUnit.NANOSECONDS.toMillis(longest);
         }
-
-        /** Returns the sizes to measure, each ten times the previous one. */
-        List<Integer> sizes() {
-            return IntStream.iterate(least, size -> size <= most, size -> size * 10)
-                    .boxed()
-                    .toList();
-        }
-
-        /** Returns the number of clients that create the items. */
-        int clients(int size) {
-            return 1;
-        }
-
-        /** Creates the shared prerequisites. */
-        void prepare(ZkLoadGenerator loop, BenchConnection client, int size) throws IOException {
-            loop.call(client, ZkRequestFrames.create(BASE, DATA));
-        }
-
-        /** Returns the request that creates the item with this zero-based index. */
-        abstract byte[] add(int i);
-
-        /**
-         * Returns the measured write, which keeps the item count constant.
-         *
-         * @param number the zero-based index of the write; writes must be sent in order
-         */
-        abstract byte[] write(int size, long number);
     }
 }

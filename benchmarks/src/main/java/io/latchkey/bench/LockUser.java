@@ -4,23 +4,18 @@ import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.jspecify.annotations.Nullable;
-import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
-import org.redisson.config.Config;
 
-/** A client with dedicated connections that acquires one lock. Not thread-safe, except for {@link #close}. */
+/** Acquires one lock through a client, which it may share with others. Not thread-safe, except for {@link #close}. */
 interface LockUser extends AutoCloseable {
     Factory LATCHKEY = LatchkeyUser::new;
     Factory CURATOR = CuratorUser::new;
-    Factory REDISSON = (servers, name) -> new RedissonUser(servers, client -> client.getLock(name));
-    Factory REDISSON_FAIR = (servers, name) -> new RedissonUser(servers, client -> client.getFairLock("fair-" + name));
 
     /** Creates clients of one library. */
     interface Factory {
@@ -89,12 +84,15 @@ interface LockUser extends AutoCloseable {
         private final InterProcessMutex mutex;
 
         CuratorUser(BenchEnsemble servers, String name) throws InterruptedException {
-            this(
-                    CuratorFrameworkFactory.newClient(
-                            servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES)),
-                    name);
+            this(connect(servers), name);
+        }
+
+        static CuratorFramework connect(BenchEnsemble servers) throws InterruptedException {
+            CuratorFramework client = CuratorFrameworkFactory.newClient(
+                    servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES));
             client.start();
             client.blockUntilConnected();
+            return client;
         }
 
         CuratorUser(CuratorFramework client, String name) {
@@ -128,14 +126,9 @@ interface LockUser extends AutoCloseable {
         private final RedissonClient client;
         private final RLock lock;
 
-        RedissonUser(BenchEnsemble servers, Function<RedissonClient, RLock> kind) {
-            // The default pools, of 32 threads and 24 connections per client, would only slow down a single thread.
-            Config config = new Config().setNettyThreads(1);
-            config.useSingleServer()
-                    .setAddress("redis://" + servers.connectString())
-                    .setConnectionMinimumIdleSize(1);
-            client = Redisson.create(config);
-            lock = kind.apply(client);
+        RedissonUser(RedissonClient client, RLock lock) {
+            this.client = client;
+            this.lock = lock;
         }
 
         @Override
@@ -155,7 +148,9 @@ interface LockUser extends AutoCloseable {
 
         @Override
         public void close() {
-            client.shutdown();
+            if (!client.isShutdown()) {
+                client.shutdown();
+            }
         }
     }
 }

@@ -35,8 +35,11 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
     /** Returns another build of Latchkey; see {@link Build#of}. */
     final Build build(String revision) throws IOException, InterruptedException {
-        Path repository = tool().repository();
-        return Build.of(revision, repository, repository.resolve("benchmarks/target/commits"));
+        return Build.of(revision, repository(), repository().resolve("benchmarks/target/commits"));
+    }
+
+    final Path repository() {
+        return tool().repository();
     }
 
     final void check(boolean holds, String otherwise) {

@@ -58,6 +58,8 @@ class BenchMainTest {
                     cold --seconds 7                           | --seconds must be a positive multiple of 5, but is 7
                     comprae main                               | unknown command or suite 'comprae'
                     compare                                    | Missing required parameter: 'COMMIT'
+                    growth cobol/                              | no case is named 'cobol/'
+                    growth --scale 0                           | --scale must be above 0
                     nacos /no/where                            | must be an unpacked Nacos 3 distribution
                     nacos /no/where --nodes 2                  | --nodes must be 1 or 3, but is 2
                     push --rounds 0                            | --rounds must be between 1 and 1000, but is 0

@@ -157,8 +157,8 @@ class ManagedServersTest {
 
     @ParameterizedTest
     @EnumSource
-    void growth_workload_reaches_its_size_and_stays_there(GrowthCommand.GrowthDimension dimension) throws Exception {
-        GrowthCommand.GrowthWorkload workload = new GrowthCommand.GrowthWorkload(dimension, 30);
+    void growth_workload_reaches_its_size_and_stays_there(DataSizeCommand.GrowthDimension dimension) throws Exception {
+        DataSizeCommand.GrowthWorkload workload = new DataSizeCommand.GrowthWorkload(dimension, 30);
         try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
             int before = client.getAllChildrenNumber("/");
             int grown;
@@ -170,7 +170,7 @@ class ManagedServersTest {
                 assertThat(client.getAllChildrenNumber("/")).isBetween(grown - 1, grown + 1);
             }
             assertThat(grown - before)
-                    .isGreaterThanOrEqualTo(dimension == GrowthCommand.GrowthDimension.WATCHES ? 1 : 30);
+                    .isGreaterThanOrEqualTo(dimension == DataSizeCommand.GrowthDimension.WATCHES ? 1 : 30);
             for (String path : List.of("/growing", "/config")) {
                 if (client.exists(path, false) != null) {
                     ZKUtil.deleteRecursive(client, path);
