@@ -1,10 +1,14 @@
 package io.latchkey.cli.config.delivery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.KeyVersion;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.config.WrittenKey;
 import io.latchkey.server.api.delivery.DeliveryRequest;
+import io.latchkey.server.api.rollout.RolloutStatus;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a command has published in one namespace.
@@ -17,7 +21,7 @@ public record AwaitedChange(KeyName target, String what, DeliveryRequest query) 
      * Returns a change to these keys and to those of the releases. Without either, it covers the whole namespace.
      *
      * @param keys includes the unchanged ones, so that repeating a failed command does not succeed
-     * @param releases the numbers in the responses, which have none if nothing changed
+     * @param releases the numbers in the responses, which are 0 if nothing changed
      */
     public static AwaitedChange ofReleases(KeyName target, Collection<String> keys, Collection<Integer> releases) {
         List<Integer> created = releases.stream().filter(number -> number > 0).toList();
@@ -27,20 +31,22 @@ public record AwaitedChange(KeyName target, String what, DeliveryRequest query) 
                 new DeliveryRequest(List.copyOf(keys), created, null, 0));
     }
 
-    public static AwaitedChange of(KeyName target, Collection<String> keys, Collection<JsonNode> releases) {
-        return ofReleases(target, keys, releases.stream().map(JsonNode::asInt).toList());
-    }
-
-    /** @param response a key's version, a release or a rollout; for a deleted key, it can be empty */
-    public static AwaitedChange ofResponse(KeyName target, Collection<String> keys, JsonNode response) {
-        if (response.has("key")) {
-            return new AwaitedChange(
-                    target,
-                    "version " + response.path("version").asText(),
-                    new DeliveryRequest(
-                            List.copyOf(keys), List.of(), response.path("zxid").asText("0"), 0));
-        }
-        return of(target, keys, List.of(response.path(response.has("state") ? "release" : "number")));
+    /** @param response a key's version, a release or a rollout; for a deleted key, it can be null */
+    public static AwaitedChange ofResponse(KeyName target, Collection<String> keys, @Nullable Record response) {
+        return switch (response) {
+            case WrittenKey written -> ofResponse(target, keys, written.change());
+            case KeyVersion key ->
+                new AwaitedChange(
+                        target,
+                        "version " + key.revision().version(),
+                        new DeliveryRequest(
+                                List.copyOf(keys), List.of(), key.revision().zxid(), 0));
+            case ReleaseOutcome release -> ofReleases(target, keys, List.of(release.number()));
+            case RolloutStatus rollout ->
+                ofReleases(target, keys, List.of(rollout.summary().release()));
+            case null -> ofReleases(target, keys, List.of());
+            default -> throw new IllegalArgumentException(response.getClass() + " is not the response to a change");
+        };
     }
 
     public static AwaitedChange ofGray(KeyName target, int number) {

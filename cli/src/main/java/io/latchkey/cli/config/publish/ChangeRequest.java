@@ -1,10 +1,12 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.value.KeyChange;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.config.ReleaseRequest;
+import io.latchkey.server.api.config.WantedChange;
+import io.latchkey.server.api.rollout.RolloutRequest;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +31,17 @@ record ChangeRequest(
         return changes.size() == 1 && changes.get(0).key().equals(target.key());
     }
 
-    ObjectNode body(Attribution by) {
-        ObjectNode body = by.body();
-        changes.stream().map(KeyChange::json).forEach(body.putArray("changes")::add);
-        if (plan != null) {
-            body.setAll((ObjectNode) Json.tree(plan.message(false)));
-        }
-        return claim == 0 ? body : body.put("ifClaim", claim);
+    ReleaseRequest release(Attribution by, boolean dryRun) {
+        return new ReleaseRequest(by.signature(), wanted(), null, null, claim, dryRun);
+    }
+
+    /** @param replaces for a dry run, the rollout to regard as aborted, or 0 */
+    RolloutRequest rollout(Attribution by, boolean dryRun, int replaces) {
+        return new RolloutRequest(
+                by.signature(), Objects.requireNonNull(plan).message(false), wanted(), claim, dryRun, replaces);
+    }
+
+    private List<WantedChange> wanted() {
+        return changes.stream().map(KeyChange::message).toList();
     }
 }

@@ -1,11 +1,11 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.api.rollout.ClaimRequest;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +28,7 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
     /** A full namespace rejects the claim, which must not prevent the job. */
     Claim acquire(ApiClient client) throws InterruptedException {
         try {
-            return new Claim(
-                    namespace,
-                    keys,
-                    send(client, ApiClient.object()).path("claim").asInt(),
-                    "");
+            return new Claim(namespace, keys, send(client, 0), "");
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.UNAVAILABLE) {
                 throw e;
@@ -47,7 +43,7 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
             return;
         }
         try {
-            send(client, ApiClient.object().put("verify", number));
+            send(client, number);
         } catch (CliException e) {
             throw e.exitCode() != ExitCode.CONFLICT
                     ? e
@@ -58,10 +54,11 @@ record Claim(KeyName namespace, @Nullable Set<String> keys, int number, String f
         }
     }
 
-    private JsonNode send(ApiClient client, ObjectNode body) throws InterruptedException {
-        if (keys != null && keys.stream().mapToLong(key -> key.length() + 3L).sum() <= LISTED_CHARACTERS_MAX) {
-            keys.forEach(body.putArray("keys")::add);
-        }
-        return client.sendJson("POST", namespace.namespaceApiPath() + "/claims", body);
+    private int send(ApiClient client, int verify) throws InterruptedException {
+        boolean listed = keys != null
+                && keys.stream().mapToLong(key -> key.length() + 3L).sum() <= LISTED_CHARACTERS_MAX;
+        ClaimRequest body = new ClaimRequest(keys != null && listed ? List.copyOf(keys) : null, verify);
+        return client.send("POST", namespace.namespaceApiPath() + "/claims", body, ClaimRequest.Granted.class)
+                .claim();
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.KeyName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,9 +17,9 @@ enum Obstacle {
         this.advice = advice;
     }
 
-    static List<Obstacle> in(JsonNode response) {
+    static List<Obstacle> of(boolean reviewNeeded, boolean rolloutNeeded) {
         return Stream.of(values())
-                .filter(each -> response.path(each.field).asBoolean())
+                .filter(each -> each == REVIEW ? reviewNeeded : rolloutNeeded)
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.api.config.DeletedKeyList;
 import io.latchkey.server.api.config.PreflightRequest;
+import io.latchkey.server.api.config.ReleaseOutcome;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -189,8 +190,10 @@ public final class PlanExecutor {
         for (Executed each : executed) {
             List<String> keys = awaitedKeys(each.plan());
             if (!keys.isEmpty()) {
-                changes.add(AwaitedChange.of(
-                        each.plan().to(), keys, each.releases().valueStream().toList()));
+                changes.add(AwaitedChange.ofReleases(
+                        each.plan().to(),
+                        keys,
+                        each.releases().valueStream().map(JsonNode::asInt).toList()));
             }
         }
         return wait.after(result, print, publisher.client(), changes);
@@ -244,15 +247,8 @@ public final class PlanExecutor {
                 route.rolloutPlan() != null && route.action() != PlanRoute.Action.NONE ? route.active() : null;
         for (List<ChangePlan.Step> part : parts) {
             ChangeRequest request = route.request(part);
-            JsonNode response = inNamespace(
-                    plan,
-                    () -> replaced == null
-                            ? publisher.preview(request)
-                            : publisher.previewReplacement(request, replaced));
-            if (dryRun) {
-                publisher.printPreview(request, response);
-            }
-            found.addAll(Obstacle.in(response));
+            found.addAll(inNamespace(
+                    plan, () -> publisher.check(request, replaced == null ? 0 : replaced.number(), dryRun)));
         }
         for (Obstacle each : found) {
             String message = each.describe(plan.to());
@@ -286,8 +282,8 @@ public final class PlanExecutor {
                     : inNamespace(plan, () -> publisher.submit(route.request(plan.changes()), detach));
         }
         outcome.lines().forEach(out::println);
-        Rollout rollout = new Rollout(Objects.requireNonNull(outcome.json()));
-        result.set("rollout", rollout.json());
+        Rollout rollout = Rollout.of(outcome);
+        result.set("rollout", Json.tree(rollout.status()));
         if (rollout.release() != 0) {
             result.withArray("releases").add(rollout.release());
         }
@@ -307,8 +303,8 @@ public final class PlanExecutor {
             return;
         }
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode response = inNamespace(plan, () -> publisher.send(route.request(part)));
-            numbers.add(response.path("number"));
+            ReleaseOutcome response = inNamespace(plan, () -> publisher.send(route.request(part)));
+            numbers.add(response.release() == null ? null : Integer.valueOf(response.number()));
             out.println(Publisher.outcome(response));
         }
         if (parts.isEmpty()) {

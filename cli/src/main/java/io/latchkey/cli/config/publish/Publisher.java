@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryWait;
@@ -11,17 +10,16 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ValueOutput;
 import io.latchkey.server.api.config.KeyVersion;
 import io.latchkey.server.api.config.ReleaseOutcome;
 import io.latchkey.server.api.config.WrittenKey;
 import io.latchkey.server.api.rollout.RolloutPreview;
+import io.latchkey.server.api.rollout.RolloutStatus;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -45,9 +43,8 @@ public record Publisher(
 
     /** @param onAccepted runs once the server has accepted the change, before a rollout is followed */
     CommandResult submit(ChangeRequest request, boolean detach, Runnable onAccepted) throws InterruptedException {
-        RolloutPlan plan = request.plan();
-        if (plan != null) {
-            Rollout rollout = new Rollout(post(request, request.body(by)));
+        if (request.plan() != null) {
+            Rollout rollout = start(request);
             onAccepted.run();
             return follower().reportNew(rollout, !detach);
         } else if (request.isSingleKey() && !by.override()) {
@@ -55,7 +52,7 @@ public record Publisher(
             onAccepted.run();
             return written;
         }
-        JsonNode release = send(request);
+        ReleaseOutcome release = send(request);
         onAccepted.run();
         return new CommandResult(release, outcome(release));
     }
@@ -64,21 +61,50 @@ public record Publisher(
     CommandResult awaitDelivery(ChangeRequest request, CommandResult submitted, Consumer<CommandResult> print)
             throws InterruptedException {
         List<String> keys = request.changes().stream().map(KeyChange::key).toList();
-        JsonNode response = Objects.requireNonNullElseGet(submitted.json(), ApiClient::object);
         return follow.delivery()
-                .after(submitted, print, client, List.of(AwaitedChange.ofResponse(request.target(), keys, response)));
+                .after(submitted, print, client, List.of(AwaitedChange.ofResponse(request.target(), keys, (Record)
+                        submitted.message())));
     }
 
-    /** Sends a change as a release or a rollout, and returns the response without following it. */
-    JsonNode send(ChangeRequest request) throws InterruptedException {
-        JsonNode response = post(request, request.body(by));
-        ForceOption.printWarnings(response, notes);
+    /** Publishes a change as a release. */
+    ReleaseOutcome send(ChangeRequest request) throws InterruptedException {
+        ReleaseOutcome response = post(request, request.release(by, false), ReleaseOutcome.class);
+        ForceOption.printWarnings(response.warnings(), notes);
         return response;
     }
 
-    /** Validates a change without publishing it. */
-    JsonNode preview(ChangeRequest request) throws InterruptedException {
-        return post(request, request.body(by).put("dryRun", true));
+    /** Starts or schedules a rollout, without following it. */
+    Rollout start(ChangeRequest request) throws InterruptedException {
+        Rollout rollout = new Rollout(post(request, request.rollout(by, false, 0), RolloutStatus.class));
+        ForceOption.printWarnings(rollout.status().warnings(), notes);
+        return rollout;
+    }
+
+    /** @param replaces the rollout to regard as aborted, or 0 */
+    RolloutPreview preview(ChangeRequest request, int replaces) throws InterruptedException {
+        return post(request, request.rollout(by, true, replaces), RolloutPreview.class);
+    }
+
+    /**
+     * Validates a change without publishing it.
+     *
+     * @param replaces the rollout to regard as aborted, or 0
+     * @param print whether to print the warnings, and the rollout that would start
+     */
+    List<Obstacle> check(ChangeRequest request, int replaces, boolean print) throws InterruptedException {
+        if (request.plan() == null) {
+            ReleaseOutcome response = post(request, request.release(by, true), ReleaseOutcome.class);
+            ForceOption.printWarnings(print ? response.warnings() : List.of(), notes);
+            return Obstacle.of(
+                    response.deferral().reviewNeeded(), response.deferral().rolloutNeeded());
+        }
+        RolloutPreview preview = preview(request, replaces);
+        if (print) {
+            out.println(preview.namespace() + ": would start a rollout ("
+                    + RolloutPlan.of(preview.plan()).describe() + ")");
+            RolloutReport.preview(preview, notes).forEach(out::println);
+        }
+        return Obstacle.of(preview.reviewNeeded(), preview.rolloutNeeded());
     }
 
     /**
@@ -96,30 +122,14 @@ public record Publisher(
         if (creates) {
             out.println("would create namespace " + target.namespace());
         }
-        JsonNode response = preview(request);
-        printPreview(request, response);
         ObjectNode json =
                 ApiClient.object().put("namespace", target.namespace()).put("createsNamespace", creates);
         json.set("changes", effect.json(values));
-        for (Obstacle each : Obstacle.in(response)) {
+        for (Obstacle each : check(request, 0, true)) {
             json.put(each.field, true);
             out.println(each.describe(target));
         }
         return new CommandResult(json, "dry run: nothing was changed");
-    }
-
-    /** Prints the warnings in the response to a preview, and the rollout that would start. */
-    void printPreview(ChangeRequest request, JsonNode response) {
-        ForceOption.printWarnings(response, notes);
-        RolloutPlan plan = request.plan();
-        if (plan != null) {
-            RolloutPreview preview = Json.bind(response, RolloutPreview.class);
-            RolloutPlan accepted = RolloutPlan.of(preview.plan());
-            out.println(request.target().namespace() + ": would start a rollout (" + accepted.describe() + ")");
-            RolloutReport.reach(preview.reach()).forEach(out::println);
-            EvidenceReport.coverage(preview.coverage(), false).forEach(out::println);
-            RolloutReport.reachWarning(preview.reach(), accepted).forEach(notes);
-        }
     }
 
     /** Lists the effect on existing documents on standard error, because scripts parse the standard output. */
@@ -127,18 +137,13 @@ public record Publisher(
         PlanPreview.readDocuments(client, request.target(), request.changes()).noteExistingDocuments(values, notes);
     }
 
-    /** Validates a rollout as if the one in progress had been aborted. */
-    JsonNode previewReplacement(ChangeRequest request, Rollout replaced) throws InterruptedException {
-        return post(request, request.body(by).put("dryRun", true).put("replaces", replaced.number()));
-    }
-
     RolloutFollower follower() {
         return new RolloutFollower(client, follow, by, out, notes);
     }
 
-    private JsonNode post(ChangeRequest request, ObjectNode body) throws InterruptedException {
+    private <T extends Record> T post(ChangeRequest request, Record body, Class<T> type) throws InterruptedException {
         String path = request.target().namespaceApiPath() + (request.plan() == null ? "/releases" : "/rollouts");
-        return client.sendJson("POST", path, force.headers(), body);
+        return client.send("POST", path, force.headers(), body, type);
     }
 
     private CommandResult writeKey(KeyName name, KeyChange change) throws InterruptedException {
@@ -160,10 +165,6 @@ public record Publisher(
     }
 
     /** Describes the response to a release request. */
-    public static String outcome(JsonNode response) {
-        return outcome(Json.bind(response, ReleaseOutcome.class));
-    }
-
     public static String outcome(ReleaseOutcome response) {
         String namespace = response.namespace();
         int changed = response.changed();

@@ -117,10 +117,10 @@ public final class PutCommand extends ApiCommand {
         publisher.noteProperties(request);
         Runnable onAccepted = creates ? () -> printNote("creating namespace " + target.namespace()) : () -> {};
         if (at != null) {
-            Rollout scheduled = new Rollout(publisher.send(request));
+            Rollout scheduled = publisher.start(request);
             onAccepted.run();
             return new CommandResult(
-                    scheduled.json(),
+                    scheduled.status(),
                     RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
                             + scheduled.arguments());
         }

@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.delivery.AwaitedChange;
 import io.latchkey.cli.config.delivery.DeliveryWait;
@@ -13,7 +12,6 @@ import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponses;
 import io.latchkey.server.api.JsonField;
@@ -172,13 +170,13 @@ public final class RollbackCommand extends ApiCommand {
             parts.getLast().outcome().remainder().activeGray().forEach(gray -> warnIfActive(gray, parts));
         }
         responses.addAll(parts);
-        List<JsonNode> numbers =
-                parts.stream().map(part -> Json.tree(part.outcome().number())).toList();
+        List<Integer> numbers =
+                parts.stream().map(part -> part.outcome().number()).toList();
         return delivery.after(
                 new CommandResult(responses.size() == 1 ? responses.getFirst() : responses, List.of()),
                 this::print,
                 client,
-                List.of(AwaitedChange.of(name, List.of(), numbers)));
+                List.of(AwaitedChange.ofReleases(name, List.of(), numbers)));
     }
 
     /** The response to one request of a rollback. */
@@ -306,7 +304,7 @@ public final class RollbackCommand extends ApiCommand {
                                 + version),
                 this::print,
                 client(),
-                List.of(AwaitedChange.ofResponse(name, List.of(name.key()), Json.tree(answer))));
+                List.of(AwaitedChange.ofResponse(name, List.of(name.key()), answer)));
     }
 
     private PlanPreview preview(KeyName name, int version) throws InterruptedException {

@@ -1,11 +1,9 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.rollout.RolloutAction;
@@ -29,14 +27,6 @@ import org.jspecify.annotations.Nullable;
 public record Rollout(RolloutSummary summary, @Nullable RolloutStatus detail) {
     Rollout(RolloutStatus status) {
         this(status.summary(), status);
-    }
-
-    Rollout(JsonNode json) {
-        this(Json.bind(json, RolloutStatus.class));
-    }
-
-    JsonNode json() {
-        return Json.tree(status());
     }
 
     /** Returns the rollout that a {@link RolloutFollower} has reported. */

@@ -11,7 +11,6 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.rollout.RetryRequest;
@@ -267,18 +266,13 @@ public final class RolloutCommand extends CommandGroup {
                     this::printNote);
             ChangeRequest request = new ChangeRequest(name, changes, requested);
             publisher.noteProperties(request);
-            return dryRun
-                    ? preview(Json.bind(publisher.preview(request), RolloutPreview.class))
-                    : awaitDelivery(publisher.submit(request, detach));
+            return dryRun ? preview(publisher.preview(request, 0)) : awaitDelivery(publisher.submit(request, detach));
         }
 
         private CommandResult preview(RolloutPreview response) {
-            ForceOption.printWarnings(response.warnings(), this::printNote);
-            RolloutPlan accepted = RolloutPlan.of(response.plan());
-            RolloutReport.reachWarning(response.reach(), accepted).forEach(this::printNote);
-            List<String> lines = new ArrayList<>(List.of(accepted.describe()));
-            lines.addAll(RolloutReport.reach(response.reach()));
-            lines.addAll(EvidenceReport.coverage(response.coverage(), false));
+            List<String> lines =
+                    new ArrayList<>(List.of(RolloutPlan.of(response.plan()).describe()));
+            lines.addAll(RolloutReport.preview(response, this::printNote));
             if (response.reviewNeeded()) {
                 lines.add("the namespace requires a review; save drafts with this plan and get them approved");
             }
@@ -487,6 +481,7 @@ public final class RolloutCommand extends CommandGroup {
                             check.headers(),
                             new RetryRequest(by.signature(), overwrite),
                             RolloutStatus.class);
+            ForceOption.printWarnings(started.warnings(), this::printNote);
             return awaitDelivery(follower(by).reportNew(new Rollout(started), !detach));
         }
 

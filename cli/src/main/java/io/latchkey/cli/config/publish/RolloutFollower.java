@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
@@ -32,7 +31,6 @@ record RolloutFollower(
 
     /** Reports a rollout that the command has just created. */
     CommandResult reportNew(Rollout created, boolean follow) throws InterruptedException {
-        ForceOption.printWarnings(created.status().warnings(), notes);
         RolloutReport.unmatchedExclusions(created).forEach(notes);
         out.println(RolloutReport.heading(created));
         RolloutReport.reach(created.status().reach()).forEach(out::println);

@@ -1,5 +1,6 @@
 package io.latchkey.cli.config.publish;
 
+import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
@@ -8,6 +9,7 @@ import io.latchkey.server.api.rollout.Reach;
 import io.latchkey.server.api.rollout.RolloutEvent;
 import io.latchkey.server.api.rollout.RolloutEvent.Cause;
 import io.latchkey.server.api.rollout.RolloutEvent.Transition;
+import io.latchkey.server.api.rollout.RolloutPreview;
 import io.latchkey.server.api.rollout.RolloutState;
 import io.latchkey.server.api.rollout.RolloutStatus;
 import io.latchkey.server.api.rollout.RolloutSummary;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +113,15 @@ final class RolloutReport {
                 .map(instance -> instance.instance().replaceAll("\\p{Cntrl}", "?"))
                 .limit(CANARIES_MAX)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Describes the steps and the applications of a dry run, and passes its warnings to {@code notes}. */
+    static List<String> preview(RolloutPreview preview, Consumer<String> notes) {
+        ForceOption.printWarnings(preview.warnings(), notes);
+        reachWarning(preview.reach(), RolloutPlan.of(preview.plan())).forEach(notes);
+        List<String> lines = new ArrayList<>(reach(preview.reach()));
+        lines.addAll(EvidenceReport.coverage(preview.coverage(), false));
+        return lines;
     }
 
     /** Describes how many instances each step will reach. */
