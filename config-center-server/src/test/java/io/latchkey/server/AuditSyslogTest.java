@@ -14,6 +14,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
@@ -111,9 +112,10 @@ class AuditSyslogTest extends AuditTestBase {
 
     private void awaitAll() throws Exception {
         List<JsonObject> trail = auditRecords();
-        String last = last(trail).encode();
+        JsonObject last = last(trail);
         EmbeddedNodes.until(
-                "the last record is received", () -> received.stream().anyMatch(message -> message.endsWith(last)));
+                "the last record is received",
+                () -> received.stream().anyMatch(message -> record(message).equals(last)));
         // Records that were in flight when a connection broke arrive twice.
         assertThat(received.stream().map(AuditSyslogTest::record).distinct().toList())
                 .isEqualTo(trail);
@@ -205,8 +207,7 @@ class AuditSyslogTest extends AuditTestBase {
         List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "the position is saved",
-                () -> Files.exists(position)
-                        && Files.readString(position).equals(last(trail).encode()));
+                () -> Files.exists(position) && last(trail).equals(Json.decodeValue(Files.readString(position))));
         nodes.stop(1);
         received.clear();
         start();

@@ -9,6 +9,7 @@ import io.latchkey.server.api.access.AuditEntry;
 import io.latchkey.server.api.access.AuditList;
 import io.latchkey.server.audit.AuditRecord;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -96,7 +97,7 @@ public final class AuditCommand extends AdminCommand {
                     record.action(),
                     target(record),
                     record.result() + (record.detail().isEmpty() ? "" : ": " + record.detail()),
-                    record.way() + inParentheses(record.says()));
+                    Objects.toString(record.way(), "") + inParentheses(record.says()));
         }
         CommandResult records = new CommandResult(answer, table);
         if (answer.next() != null) {
@@ -114,15 +115,15 @@ public final class AuditCommand extends AdminCommand {
     /** Adds the name of a token, or the keys that neither the target nor the detail names. */
     private static String target(AuditEntry record) {
         String target = record.target();
-        List<String> keys = record.keys();
+        List<String> keys = Objects.requireNonNullElse(record.keys(), List.of());
         if (keys.isEmpty() || target.contains("/")) {
             return target + inParentheses(record.targetName());
         }
         return target + inParentheses(keys.getFirst() + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : ""));
     }
 
-    private static String inParentheses(String text) {
-        return text.isEmpty() ? "" : " (" + text + ")";
+    private static String inParentheses(@Nullable String text) {
+        return text == null ? "" : " (" + text + ")";
     }
 
     private static String with(String name, @Nullable String value) {

@@ -4,7 +4,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.api.access.UserInfo;
-import io.latchkey.server.api.config.Signature;
+import io.latchkey.server.api.rollout.RolloutAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class UserRolloutsOption {
 
     /** Sends a POST request. */
     interface Sender {
-        void post(String path, Record body) throws InterruptedException;
+        void post(String path, RolloutAction body) throws InterruptedException;
     }
 
     boolean isGiven() {
@@ -66,7 +66,7 @@ final class UserRolloutsOption {
                 try {
                     sender.post(
                             "/namespaces/" + KeyName.encode(namespace) + "/rollouts/" + rollout.number() + "/abort",
-                            new Signature(null, "requested by " + name + ", who has lost access", false));
+                            new RolloutAction(null, "requested by " + name + ", who has lost access", null));
                 } catch (CliException e) {
                     failed.add(described + ": " + e.getMessage());
                 }

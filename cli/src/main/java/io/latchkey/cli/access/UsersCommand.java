@@ -19,6 +19,7 @@ import io.latchkey.server.api.access.UserInfo;
 import io.latchkey.server.api.access.UserList;
 import io.latchkey.server.api.access.UserRequest;
 import io.latchkey.server.api.cluster.SessionList;
+import io.latchkey.server.api.rollout.RolloutAction;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public final class UsersCommand extends CommandGroup {
 
     /** The base of the user commands, which distinguish a user's new password from the caller's own. */
     private abstract static class UserCommand extends AdminCommand {
-        void post(String path, Record body) throws InterruptedException {
+        void post(String path, RolloutAction body) throws InterruptedException {
             send("POST", path, body, NoContent.class);
         }
 

@@ -1,6 +1,5 @@
 package io.latchkey.server.api.access;
 
-import io.latchkey.server.api.JsonField;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,25 +9,25 @@ public record AuditEntry(
         String zxid,
         long number,
         String who,
-        @JsonField(omitEmpty = true) String whoName,
+        @Nullable String whoName,
         String from,
         String door,
-        @JsonField(omitEmpty = true) String way,
-        @JsonField(omitEmpty = true) String says,
+        @Nullable String way,
+        @Nullable String says,
         String action,
         String target,
-        @JsonField(omitEmpty = true) String targetName,
+        @Nullable String targetName,
         String result,
         String detail,
-        @JsonField(omitEmpty = true) int count,
-        @JsonField(omitEmpty = true) String kind,
-        @JsonField(omitEmpty = true) String namespace,
-        @JsonField(omitEmpty = true) List<String> keys,
-        @JsonField(omitEmpty = true) String path,
-        @JsonField(omitEmpty = true) int release,
-        @JsonField(omitEmpty = true) String releaseKind,
-        @JsonField(omitEmpty = true) String author,
-        @JsonField(omitEmpty = true) List<String> draftedBy,
-        @JsonField(omitEmpty = true) List<String> approvedBy,
-        @JsonField(omitEmpty = true) String overriddenBy,
+        @Nullable Integer count,
+        @Nullable String kind,
+        @Nullable String namespace,
+        @Nullable List<String> keys,
+        @Nullable String path,
+        @Nullable Integer release,
+        @Nullable String releaseKind,
+        @Nullable String author,
+        @Nullable List<String> draftedBy,
+        @Nullable List<String> approvedBy,
+        @Nullable String overriddenBy,
         @Nullable Boolean reviewBypassed) {}

@@ -149,7 +149,7 @@ public record GrayRoutes(HttpLoopContext loop) {
                 approval.approved(),
                 keys,
                 release.rollout(),
-                ConfigMessages.approval(approval),
+                approval.names(),
                 DeliveryRoutes.counts(report),
                 DeliveryRoutes.clients(loop, request.caller(), namespace, report),
                 GrayReleaseStore.version(tree, namespace, release.number()),

@@ -279,7 +279,7 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
                     release.comment(),
                     release.timeMs(),
                     ApiJson.zxid(release.zxid()),
-                    ConfigMessages.approval(release.approval()),
+                    release.approval().names(),
                     release.restores());
         }
 

@@ -91,7 +91,7 @@ record RolloutMessages(RolloutStore store, AuthenticatedCaller caller, ConfigRea
                 Objects.requireNonNull(store.tree().node(store.path(rollout.number())))
                         .ctime(),
                 spec.provenance().approval().approved(),
-                ConfigMessages.approval(spec.provenance().approval()),
+                spec.provenance().approval().names(),
                 spec.plan().message(),
                 rollout.step(),
                 rollout.isHolding() ? Math.clamp(rollout.latest().timeMs() + holdMs - nowMs, 0L, holdMs) : null,

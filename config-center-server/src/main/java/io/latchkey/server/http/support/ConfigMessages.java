@@ -1,7 +1,6 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.api.config.ActiveGray;
-import io.latchkey.server.api.config.ApprovalNames;
 import io.latchkey.server.api.config.EncodedValue;
 import io.latchkey.server.api.config.Finding;
 import io.latchkey.server.api.config.KeyEntry;
@@ -11,7 +10,6 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.format.ValidationIssue;
-import io.latchkey.server.config.release.Approval;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +55,5 @@ public final class ConfigMessages {
                         issue.fault().column(),
                         issue.fault().path(),
                         issue.describe()));
-    }
-
-    public static ApprovalNames approval(Approval approval) {
-        return approval.names();
     }
 }
