@@ -3,17 +3,14 @@ package io.latchkey.cli.config.value;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.UnifiedDiffUtils;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.OwnerOnlyFiles;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.server.api.config.EncodedValue;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +20,6 @@ public final class ValueFormatter {
     private static final String NOTHING = "/dev/null";
 
     private ValueFormatter() {}
-
-    public static boolean binary(JsonNode response) {
-        return response.path("encoding").asText().equals("base64");
-    }
-
-    public static byte[] bytes(JsonNode response) {
-        String value = response.path("value").asText();
-        return binary(response) ? Base64.getDecoder().decode(value) : value.getBytes(StandardCharsets.UTF_8);
-    }
 
     /**
      * Returns the value as text.
