@@ -58,11 +58,9 @@ final class UserRolloutsOption {
             String namespace = rollout.namespace();
             String described = describe(rollout);
             listed.add(described);
-            if (!abort) {
-                continue;
-            } else if (namespace == null) {
+            if (abort && namespace == null) {
                 failed.add(described);
-            } else {
+            } else if (abort && namespace != null) {
                 try {
                     sender.post(
                             "/namespaces/" + KeyName.encode(namespace) + "/rollouts/" + rollout.number() + "/abort",

@@ -312,7 +312,7 @@ public final class UsersCommand extends CommandGroup {
             UserRequest request = new UserRequest(
                     withPassword ? password.of(name) : null,
                     roles.isEmpty() ? null : roles,
-                    disable || enable ? disable : null,
+                    (disable || enable) ? disable : null,
                     null,
                     sameAs == null ? null : Optional.of(sameAs).filter(other -> !other.isEmpty()),
                     version);

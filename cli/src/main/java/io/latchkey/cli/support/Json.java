@@ -83,6 +83,7 @@ public final class Json {
         };
     }
 
+    @SuppressWarnings("ReferenceEquality") // Equal records can come from documents with different unknown fields.
     private static JsonNode document(Record message) {
         for (Received received : RECENT) {
             if (received.message() == message) {

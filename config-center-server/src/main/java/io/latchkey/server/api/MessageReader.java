@@ -43,7 +43,8 @@ public final class MessageReader {
             throw invalid("must be an object");
         }
         MessageType message = MessageType.of(type);
-        if (isRequest && !(type.getAnnotation(Message.class) instanceof Message m && m.ignoresUnknown())) {
+        Message declared = type.getAnnotation(Message.class);
+        if (isRequest && (declared == null || !declared.ignoresUnknown())) {
             for (Object name : members.keySet()) {
                 if (!message.fields().containsKey(String.valueOf(name))) {
                     throw new InvalidMessageException(
@@ -149,8 +150,8 @@ public final class MessageReader {
         long max = isRequest ? Math.min(typeMax, options.max()) : typeMax;
         // JSON Schema counts 6.0e4 as an integer, and clients compute durations as floating-point numbers.
         boolean whole = json instanceof Double real && real == Math.rint(real) && Math.abs(real) < 0x1p53;
-        if (whole || json instanceof Integer || json instanceof Long) {
-            long number = ((Number) json).longValue();
+        if (json instanceof Number given && (whole || given instanceof Integer || given instanceof Long)) {
+            long number = given.longValue();
             if (number >= min && number <= max) {
                 return number;
             }

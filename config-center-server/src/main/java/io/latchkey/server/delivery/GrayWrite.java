@@ -160,9 +160,10 @@ public sealed interface GrayWrite extends ConfigWrite {
             Map<ConfigKey, GrayRelease.Item> stored =
                     release.items().stream().collect(Collectors.toMap(GrayRelease.Item::key, item -> item));
             return stored.size() == items.size()
-                    && items.stream()
-                            .allMatch(item -> stored.get(item.key()) instanceof GrayRelease.Item other
-                                    && Arrays.equals(item.value(), other.value()));
+                    && items.stream().allMatch(item -> {
+                        GrayRelease.Item other = stored.get(item.key());
+                        return other != null && Arrays.equals(item.value(), other.value());
+                    });
         }
 
         @Override

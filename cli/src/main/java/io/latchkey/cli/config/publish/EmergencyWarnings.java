@@ -41,7 +41,8 @@ record EmergencyWarnings(ApiClient client, ChangePlan plan, boolean dryRun, Cons
         Map<PlanStep.Undone, List<String>> keys =
                 new TreeMap<>(Comparator.comparingInt(PlanStep.Undone::release).reversed());
         for (ChangePlan.Step step : plan.steps()) {
-            if (step.undoes() instanceof PlanStep.Undone undone) {
+            PlanStep.Undone undone = step.undoes();
+            if (undone != null) {
                 keys.computeIfAbsent(undone, _ -> new ArrayList<>()).add(step.key());
             }
         }

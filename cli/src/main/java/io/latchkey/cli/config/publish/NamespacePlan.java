@@ -49,7 +49,8 @@ record NamespacePlan(@Nullable NamespaceOptions settings, boolean notFound) {
 
     /** Returns the plan of a rollout that specifies none. */
     RolloutPlan plan() {
-        return inherited() instanceof NamespaceOptions.Status base ? orBuiltIn(base.inheritedRolloutPlan()) : ownPlan();
+        NamespaceOptions.Status base = inherited();
+        return base != null ? orBuiltIn(base.inheritedRolloutPlan()) : ownPlan();
     }
 
     /** Like {@link #plan}, but ignores an inherited requirement. */

@@ -39,8 +39,8 @@ public final class PlanExecutor {
     private final boolean allowIrreversible;
     private final @Nullable RolloutOptions rollouts;
     private final PrintWriter out;
-    private final Map<ChangePlan, PlanPreview> shown = new IdentityHashMap<>();
-    private final Map<ChangePlan, List<List<ChangePlan.Step>>> divided = new IdentityHashMap<>();
+    private final IdentityHashMap<ChangePlan, PlanPreview> shown = new IdentityHashMap<>();
+    private final IdentityHashMap<ChangePlan, List<List<ChangePlan.Step>>> divided = new IdentityHashMap<>();
     private final List<Executed> executed = new ArrayList<>();
 
     private record Executed(ChangePlan plan, JsonNode releases) {}
@@ -96,7 +96,10 @@ public final class PlanExecutor {
         List<Map<String, Object>> releases = new ArrayList<>();
         for (List<ChangePlan.Step> part : parts) {
             Map<String, Object> lengths = new LinkedHashMap<>();
-            part.forEach(step -> lengths.put(step.key(), step.value() instanceof byte[] value ? value.length : null));
+            for (ChangePlan.Step step : part) {
+                byte[] value = step.value();
+                lengths.put(step.key(), value == null ? null : value.length);
+            }
             releases.add(lengths);
         }
         PreflightRequest body = new PreflightRequest(

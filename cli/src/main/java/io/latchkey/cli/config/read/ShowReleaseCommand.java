@@ -71,6 +71,7 @@ public final class ShowReleaseCommand extends ApiCommand {
         if (!value.kept()) {
             return "version " + value.version() + " (no longer retained)";
         }
-        return value.content().bytes() instanceof byte[] bytes ? bytes.length + " bytes" : "no value";
+        byte[] bytes = value.content().bytes();
+        return bytes != null ? bytes.length + " bytes" : "no value";
     }
 }

@@ -81,8 +81,9 @@ public final class PropertyPreview {
                 client.get(namespace.namespaceApiPath() + "/formats", NamespaceFormats.class)
                         .declarations()
                         .forEach((pattern, rule) -> {
-                            if (rule.format() instanceof String name
-                                    && ValueFormat.fromName(name) instanceof ValueFormat format) {
+                            String name = rule.format();
+                            ValueFormat format = name == null ? null : ValueFormat.fromName(name);
+                            if (format != null) {
                                 declared.put(pattern, format);
                             }
                         });

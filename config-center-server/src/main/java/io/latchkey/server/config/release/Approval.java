@@ -79,7 +79,7 @@ public record Approval(
 
     public ApprovalNames names() {
         return new ApprovalNames(
-                draftedBy, approvedBy, overriddenBy, isOverridden() && !bypassesReview() ? false : null);
+                draftedBy, approvedBy, overriddenBy, (isOverridden() && !bypassesReview()) ? false : null);
     }
 
     /** Adds the names that are present to a stored record. */

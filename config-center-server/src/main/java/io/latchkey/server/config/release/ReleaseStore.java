@@ -99,7 +99,8 @@ public final class ReleaseStore {
 
     private int numberAt(long zxid) {
         int number = latest(each -> each.czxid() <= zxid);
-        return node(number) instanceof ZNode release && release.czxid() == zxid ? number : 0;
+        ZNode release = node(number);
+        return release != null && release.czxid() == zxid ? number : 0;
     }
 
     /** Returns the latest release at or before the time, or 0 if none is retained. */

@@ -204,9 +204,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                                         "the previous value of a key that you cannot read")
                                 .text(" is no longer retained"));
             }
-            return stored != null && stored.value() instanceof byte[] value
-                    ? new ConfigKeyEntry(key, value, stored.revision())
-                    : null;
+            byte[] value = stored == null ? null : stored.value();
+            return stored != null && value != null ? new ConfigKeyEntry(key, value, stored.revision()) : null;
         }
     }
 

@@ -96,7 +96,10 @@ final class Planner {
                 : live.names(loop.keys(), prefix, request.after(), wanted.keySet());
         return page(
                 names.takeWhile(name -> end == null || name.compareTo(end) <= 0),
-                name -> wanted.get(name) instanceof KeyWrite edit ? step(edit) : unlisted(name),
+                name -> {
+                    KeyWrite edit = wanted.get(name);
+                    return edit == null ? unlisted(name) : step(edit);
+                },
                 end);
     }
 
@@ -219,10 +222,13 @@ final class Planner {
     /** A rollback withdraws the values that the key has had since it last had the restored one. */
     private boolean isWithdrawn(KeyWrite wanted) {
         ConfigKey key = wanted.key();
-        byte[] restored = config.get(key) instanceof ConfigKeyEntry entry ? reader.value(entry) : null;
-        for (int version = config.version(key) - 1;
-                config.revision(key, version) instanceof KeyChange earlier && caller.canReadVersion(earlier);
-                version--) {
+        ConfigKeyEntry current = config.get(key);
+        byte[] restored = current == null ? null : reader.value(current);
+        for (int version = config.version(key) - 1; version > 0; version--) {
+            KeyChange earlier = config.revision(key, version);
+            if (earlier == null || !caller.canReadVersion(earlier)) {
+                break;
+            }
             byte[] value = reader.value(earlier);
             if (Arrays.equals(value, restored)) {
                 return false;

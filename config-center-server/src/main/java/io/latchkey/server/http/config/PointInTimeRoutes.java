@@ -23,6 +23,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -125,8 +126,10 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         long bytes = 0;
         String last = "";
         // The history of an unreadable key does not affect the response.
-        Iterable<String> readable = names.filter(name -> request.caller().canReadKey(namespace, name))::iterator;
-        for (String name : readable) {
+        Iterator<String> readable = names.filter(name -> request.caller().canReadKey(namespace, name))
+                .iterator();
+        while (readable.hasNext()) {
+            String name = readable.next();
             ConfigKeyEntry entry;
             try {
                 entry = state.get(name);
@@ -154,9 +157,8 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             }
             last = name;
         }
-        ActiveGray gray = state.past() instanceof PointInTimeView past
-                ? new GrayHistoryJson(tree, namespace, request.caller()).activeAt(past)
-                : null;
+        PointInTimeView past = state.past();
+        ActiveGray gray = past != null ? new GrayHistoryJson(tree, namespace, request.caller()).activeAt(past) : null;
         return ApiResponse.ok(new KeyValues(ApiJson.zxid(tree.zxid()), entries, next, allReadable, unknown, gray));
     }
 }

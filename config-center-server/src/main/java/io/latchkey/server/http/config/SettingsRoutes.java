@@ -86,7 +86,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
                         settings.bytes()),
                 settings.auditReads(),
                 rollouts.plan() == null ? null : Optional.ofNullable(DraftPlans.describe(rollouts.plan())),
-                rollouts.required() || !rollouts.overlays() ? rollouts.overlays() : null,
+                (rollouts.required() || !rollouts.overlays()) ? rollouts.overlays() : null,
                 rollouts.required() ? true : null,
                 config.writeCount(NamespaceSettings.path(request.namespace())),
                 status(request, config.tree(), settings.review()),
