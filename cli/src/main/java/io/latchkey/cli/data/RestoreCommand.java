@@ -9,7 +9,6 @@ import io.latchkey.cli.config.publish.ChangePlan;
 import io.latchkey.cli.config.publish.PlanExecutor;
 import io.latchkey.cli.config.publish.PlanOptions;
 import io.latchkey.cli.config.publish.RolloutCommand;
-import io.latchkey.cli.config.value.KeyChange;
 import io.latchkey.cli.config.value.RemoteValues;
 import io.latchkey.cli.config.value.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
@@ -32,6 +31,7 @@ import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -307,7 +307,11 @@ public final class RestoreCommand extends PrintingCommand {
             if (value == null) {
                 change.putNull(name);
             } else {
-                KeyChange.putValue(change.putObject(name), value);
+                String text = ValueFormatter.text(value);
+                change.putObject(name)
+                        .put(
+                                text == null ? "valueBase64" : "value",
+                                text == null ? Base64.getEncoder().encodeToString(value) : text);
             }
         }
     }

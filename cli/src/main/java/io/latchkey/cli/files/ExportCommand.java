@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -280,13 +279,10 @@ public final class ExportCommand extends ClientCommand {
         /** Returns the items as applications would receive them, because values may be properties files. */
         private Map<String, String> items(String namespace, String name) throws InterruptedException {
             String requested = ApolloArchive.isDocument(name) ? name : "application";
-            Map<String, String> items = new LinkedHashMap<>();
+            Map<String, String> items;
             try {
-                client.get(ApiClient.APOLLO + "/configfiles/published/" + KeyName.encode(namespace) + "/default/"
-                                + KeyName.encode(requested))
-                        .properties()
-                        .forEach(
-                                item -> items.put(item.getKey(), item.getValue().asText()));
+                items = client.getApolloItems("/configfiles/published/" + KeyName.encode(namespace) + "/default/"
+                        + KeyName.encode(requested));
             } catch (CliException e) {
                 throw e.exitCode() == ExitCode.NOT_FOUND
                         ? new CliException(

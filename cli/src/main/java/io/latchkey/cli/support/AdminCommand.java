@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,26 +40,8 @@ public abstract class AdminCommand extends ApiCommand {
         return adminKey.send(client(), method, path, headers, body, type);
     }
 
-    protected final JsonNode queryNode(String path) throws InterruptedException {
-        return send("GET", path, null);
-    }
-
-    protected final JsonNode send(String method, String path, @Nullable Object body) throws InterruptedException {
-        return send(method, path, Map.of(), body);
-    }
-
-    protected final JsonNode send(String method, String path, Map<String, String> headers, @Nullable Object body)
-            throws InterruptedException {
-        return adminKey.send(client(), method, path, headers, body);
-    }
-
-    /** Queries one server, without failover. */
-    protected final JsonNode queryNode(URI node, String path) throws InterruptedException {
-        return adminKey.send(client().only(node), "GET", path, Map.of(), null);
-    }
-
     protected final void delete(String path) throws InterruptedException {
-        send("DELETE", path, Map.of(), null, NoContent.class);
+        send("DELETE", path, null, NoContent.class);
     }
 
     /** Returns the first server's address, for use in suggested commands. */

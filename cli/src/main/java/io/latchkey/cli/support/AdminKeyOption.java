@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.server.common.TextFile;
 import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.settings.IoErrorMessages;
@@ -29,24 +28,17 @@ public final class AdminKeyOption {
             @Nullable Record body,
             Class<T> type)
             throws InterruptedException {
-        return Json.bind(send(client, method, path, headers, body), type);
-    }
-
-    /** Sends an administrative request with a JSON body, like {@link ApiClient#send}. */
-    public JsonNode send(
-            ApiClient client, String method, String path, Map<String, String> headers, @Nullable Object body)
-            throws InterruptedException {
         Map<String, String> all = new TreeMap<>(headers);
         if (file != null) {
             all.put("Authorization", "Bearer " + read(file));
         }
         try {
-            return client.sendAdministrative(method, path, all, body);
+            return client.sendAdministrative(method, path, all, body, type);
         } catch (AccessDeniedException e) {
             String own = file == null ? e.localAdminKey() : null;
             if (own != null) {
                 all.put("Authorization", "Bearer " + own);
-                return client.sendJson(method, path, all, body);
+                return client.send(method, path, all, body, type);
             }
             throw file != null || !(e instanceof AuthenticationRequiredException)
                     ? e

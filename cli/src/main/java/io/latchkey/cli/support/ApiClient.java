@@ -15,9 +15,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +114,18 @@ public final class ApiClient {
 
     /** Returns the resource at a path under the API root. */
     public <T extends Record> T get(String path, Class<T> type) throws InterruptedException {
-        return Json.bind(get(path), type);
+        return Json.bind(document(path), type);
+    }
+
+    /** Returns the items at a path under the root of the Apollo-compatible endpoints. */
+    public Map<String, String> getApolloItems(String path) throws InterruptedException {
+        Map<String, String> items = new LinkedHashMap<>();
+        document(APOLLO + path).forEachEntry((name, value) -> items.put(name, value.asText()));
+        return items;
+    }
+
+    private JsonNode document(String path) throws InterruptedException {
+        return send(call("GET", path, Map.of(), null, Kind.READ, Duration.ZERO));
     }
 
     /** Returns a paged list: the first page, with the elements of all pages. */
@@ -129,101 +140,26 @@ public final class ApiClient {
 
     /** Like {@link #getAll}, but stops at a number of elements. */
     public <T extends Record> Listing<T> getUpTo(int max, String path, Class<T> type) throws InterruptedException {
-        JsonNode all = getUpTo(max, path, MessageType.of(type).pagedField());
-        return new Listing<>(Json.bind(all, type), all.has("more"));
-    }
-
-    /** Sends a record as JSON, or no body if it is null. */
-    public <T extends Record> T send(String method, String path, @Nullable Record body, Class<T> type)
-            throws InterruptedException {
-        return send(method, path, Map.of(), body, type);
-    }
-
-    public <T extends Record> T send(
-            String method, String path, Map<String, String> headers, @Nullable Record body, Class<T> type)
-            throws InterruptedException {
-        return Json.bind(sendJson(method, path, headers, body), type);
-    }
-
-    /** Sends raw bytes, such as a value. */
-    public <T extends Record> T sendBytes(
-            String method, String path, Map<String, String> headers, byte @Nullable [] body, Class<T> type)
-            throws InterruptedException {
-        return Json.bind(send(method, path, headers, body), type);
-    }
-
-    public <T extends Record> T checkWrite(String path, Record body, Duration wait, Class<T> type)
-            throws InterruptedException {
-        return Json.bind(checkWrite(path, Json.tree(body), wait), type);
-    }
-
-    public <T extends Record> T poll(String path, @Nullable Record body, Duration wait, Class<T> type)
-            throws InterruptedException {
-        return Json.bind(poll(path, body == null ? null : Json.tree(body), wait), type);
-    }
-
-    /** Returns the JSON at a path under the API root. */
-    public JsonNode get(String path) throws InterruptedException {
-        return send("GET", path, Map.of(), null);
-    }
-
-    /** Returns a paged list: the first page, with the elements of all pages in {@code field}. */
-    public JsonNode getAll(String path, String field) throws InterruptedException {
-        return getUpTo(Integer.MAX_VALUE, path, field);
-    }
-
-    /** Like {@link #getAll}, but stops at a number of elements. The result has {@code more} set if others may follow. */
-    public JsonNode getUpTo(int max, String path, String field) throws InterruptedException {
-        ObjectNode all = (ObjectNode) get(path);
-        ArrayNode elements = all.withArrayProperty(field);
+        String field = MessageType.of(type).pagedField();
+        JsonNode first = document(path);
+        if (!(first instanceof ObjectNode all) || !(all.get(field) instanceof ArrayNode elements)) {
+            return new Listing<>(Json.bind(first, type), false); // Reports the missing list.
+        }
         JsonNode next = all.remove("next");
         while (next != null && elements.size() < max) {
-            JsonNode page = get(path + (path.contains("?") ? "&" : "?") + "after=" + KeyName.encode(next.asText()));
+            JsonNode page =
+                    document(path + (path.contains("?") ? "&" : "?") + "after=" + KeyName.encode(next.asText()));
             page.path(field).forEach(elements::add);
             next = page.get("next");
         }
-        if (next != null || elements.size() > max) {
-            all.put("more", true)
-                    .putArray(field)
-                    .addAll(elements.valueStream().limit(max).toList());
-        }
-        return all;
+        boolean more = next != null || elements.size() > max;
+        all.putArray(field).addAll(elements.valueStream().limit(max).toList());
+        return new Listing<>(Json.bind(all, type), more);
     }
 
-    /** Sends a JSON body: a node, a map, or null for none. */
-    public JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body)
+    public <T extends Record> T send(String method, String path, @Nullable Record body, Class<T> type)
             throws InterruptedException {
-        return sendJson(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO);
-    }
-
-    /** Like {@link #sendJson}, for a caller that repeats a denied write with the admin key of a local server. */
-    JsonNode sendAdministrative(String method, String path, Map<String, String> headers, @Nullable Object body)
-            throws InterruptedException {
-        return sendJson(method, path, headers, body, Kind.of(method, Kind.ADMINISTRATIVE_WRITE), Duration.ZERO);
-    }
-
-    /**
-     * Sends a POST request that checks a write and changes nothing. It fails over like a read, but never uses the admin
-     * key, which would pass a check that the write fails.
-     *
-     * @param wait how long the server may delay its response
-     */
-    public JsonNode checkWrite(String path, JsonNode body, Duration wait) throws InterruptedException {
-        return sendJson("POST", path, Map.of(), body, Kind.WRITE_CHECK, wait);
-    }
-
-    private JsonNode sendJson(
-            String method, String path, Map<String, String> headers, @Nullable Object body, Kind kind, Duration wait)
-            throws InterruptedException {
-        Map<String, String> all = new TreeMap<>(headers);
-        all.put("Content-Type", "application/json");
-        byte[] bytes = body == null ? null : Json.compact(Json.tree(body)).getBytes(StandardCharsets.UTF_8);
-        refreshToken();
-        return authenticator.send(new ApiCall(method, path, all, bytes, kind, wait));
-    }
-
-    public JsonNode sendJson(String method, String path, Object body) throws InterruptedException {
-        return sendJson(method, path, Map.of(), body);
+        return send(method, path, Map.of(), body, type);
     }
 
     /**
@@ -233,11 +169,40 @@ public final class ApiClient {
      *
      * <p>If a local server requires authentication and there are no other credentials, a read uses the admin key if the
      * caller can read it. A write does not, because the history needs the author's name.
+     *
+     * @param body null for none
      */
-    public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
+    public <T extends Record> T send(
+            String method, String path, Map<String, String> headers, @Nullable Record body, Class<T> type)
             throws InterruptedException {
-        refreshToken();
-        return authenticator.send(new ApiCall(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO));
+        return Json.bind(send(call(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO)), type);
+    }
+
+    /** Like {@link #send}, for raw bytes such as a value. */
+    public <T extends Record> T sendBytes(
+            String method, String path, Map<String, String> headers, byte @Nullable [] body, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(
+                send(new ApiCall(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO)), type);
+    }
+
+    /** Like {@link #send}, for a caller that repeats a denied write with the admin key of a local server. */
+    <T extends Record> T sendAdministrative(
+            String method, String path, Map<String, String> headers, @Nullable Record body, Class<T> type)
+            throws InterruptedException {
+        Kind kind = Kind.of(method, Kind.ADMINISTRATIVE_WRITE);
+        return Json.bind(send(call(method, path, headers, body, kind, Duration.ZERO)), type);
+    }
+
+    /**
+     * Sends a POST request that checks a write and changes nothing. It fails over like a read, but never uses the admin
+     * key, which would pass a check that the write fails.
+     *
+     * @param wait how long the server may delay its response
+     */
+    public <T extends Record> T checkWrite(String path, Record body, Duration wait, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(send(call("POST", path, Map.of(), body, Kind.WRITE_CHECK, wait)), type);
     }
 
     /**
@@ -247,16 +212,21 @@ public final class ApiClient {
      * @param body null for a GET request; otherwise the request is a POST
      * @param wait how long the server may delay its response
      */
-    public JsonNode poll(String path, @Nullable JsonNode body, Duration wait) throws InterruptedException {
-        return authenticator.send(
-                body == null
-                        ? new ApiCall("GET", path, Map.of(), null, Kind.READ, wait)
-                        : new ApiCall(
-                                "POST",
-                                path,
-                                Map.of("Content-Type", "application/json"),
-                                Json.compact(body).getBytes(StandardCharsets.UTF_8),
-                                Kind.READ,
-                                wait));
+    public <T extends Record> T poll(String path, @Nullable Record body, Duration wait, Class<T> type)
+            throws InterruptedException {
+        return Json.bind(
+                authenticator.send(call(body == null ? "GET" : "POST", path, Map.of(), body, Kind.READ, wait)), type);
+    }
+
+    private JsonNode send(ApiCall call) throws InterruptedException {
+        refreshToken();
+        return authenticator.send(call);
+    }
+
+    private static ApiCall call(
+            String method, String path, Map<String, String> headers, @Nullable Record body, Kind kind, Duration wait) {
+        byte[] bytes = body == null ? null : Json.compact(Json.tree(body)).getBytes(StandardCharsets.UTF_8);
+        ApiCall call = new ApiCall(method, path, headers, bytes, kind, wait);
+        return method.equals("GET") ? call : call.withHeader("Content-Type", "application/json");
     }
 }

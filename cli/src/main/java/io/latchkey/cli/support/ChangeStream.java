@@ -1,7 +1,6 @@
 package io.latchkey.cli.support;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.server.api.problem.Problem;
 import java.io.IOException;
@@ -277,13 +276,8 @@ public final class ChangeStream {
 
     /** Returns the content of an event as its record. */
     public static <T extends Record> T content(Event event, Class<T> type) {
-        return Json.bind(content(event), type);
-    }
-
-    /** Returns the parsed content of an event. */
-    public static JsonNode content(Event event) {
         try {
-            return Json.parse(event.data());
+            return Json.bind(Json.parse(event.data()), type);
         } catch (JsonProcessingException e) {
             throw new CliException("the server sent an event that is not valid JSON");
         }

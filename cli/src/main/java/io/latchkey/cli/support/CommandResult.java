@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,10 +27,6 @@ public record CommandResult(@Nullable Object message, List<String> lines, List<S
 
     public CommandResult(Object message, Table table) {
         this(message, table.lines());
-    }
-
-    public @Nullable JsonNode json() {
-        return message == null ? null : Json.tree(message);
     }
 
     public CommandResult withNote(String note) {

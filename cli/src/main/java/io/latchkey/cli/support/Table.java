@@ -1,6 +1,5 @@
 package io.latchkey.cli.support;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -8,11 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +19,6 @@ public final class Table {
     private static final int SHOWN = 10;
 
     private final List<List<String>> rows = new ArrayList<>();
-    /** The cell extractors for JSON rows, by column title. */
-    private final Map<String, Function<JsonNode, String>> cells = new LinkedHashMap<>();
 
     public Table(String... titles) {
         row(titles);
@@ -36,51 +29,6 @@ public final class Table {
         rows.add(Arrays.stream(cells)
                 .map(cell -> cell.isEmpty() ? "-" : CommandOutput.line(cell).replace('\t', ' '))
                 .toList());
-    }
-
-    /**
-     * Creates a table for JSON rows.
-     *
-     * @param columns comma-separated columns, each {@code TITLE=field}, or just {@code TITLE} for the field {@code
-     *     title}
-     */
-    public static Table of(String columns) {
-        Table table = new Table(columns.replaceAll("=\\w+", "").split(", "));
-        for (String column : columns.split(", ", -1)) {
-            String[] pair = column.split("=", 2);
-            String field = pair.length == 2 ? pair[1] : column.toLowerCase(Locale.ROOT);
-            table.with(pair[0], row -> text(row.path(field), field));
-        }
-        return table;
-    }
-
-    /** Sets a custom cell extractor for a column. */
-    public Table with(String title, Function<JsonNode, String> cell) {
-        cells.put(title, cell);
-        return this;
-    }
-
-    /** Adds a row for each element. */
-    public Table rows(JsonNode list) {
-        list.forEach(each ->
-                row(cells.values().stream().map(cell -> cell.apply(each)).toArray(String[]::new)));
-        return this;
-    }
-
-    private static String text(JsonNode value, String field) {
-        return value.isArray()
-                ? joined(value)
-                : field.endsWith("Ms") ? time(value) : field.endsWith("Zxid") ? zxid(value) : value.asText("");
-    }
-
-    /** Joins the strings of a list with commas. */
-    public static String joined(JsonNode texts) {
-        return texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
-    }
-
-    /** Returns the field of each element of a list. */
-    public static List<String> texts(JsonNode list, String field) {
-        return list.valueStream().map(each -> each.path(field).asText()).toList();
     }
 
     /** Removes a column, after all rows were added. */
@@ -118,11 +66,6 @@ public final class Table {
         return lines.stream().map(StringBuilder::toString).toList();
     }
 
-    /** Formats epoch milliseconds as local time, or returns an empty string if absent. */
-    public static String time(JsonNode millis) {
-        return millis.asLong() == 0 ? "" : time(millis.asLong());
-    }
-
     /** Formats epoch milliseconds as local time, or returns an empty string for null or 0. */
     public static String optionalTime(@Nullable Long millis) {
         return millis == null || millis == 0 ? "" : time(millis);
@@ -131,11 +74,6 @@ public final class Table {
     /** Formats epoch milliseconds as local time. */
     public static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault()));
-    }
-
-    /** Formats a zxid as a decimal epoch and counter. */
-    public static String zxid(JsonNode value) {
-        return zxid(Long.toString(value.asLong()));
     }
 
     /** Formats a zxid as a decimal epoch and counter, or returns an empty string for null or 0. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.AdminKeyOption;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.server.backup.Backup;
 import java.io.OutputStream;
 import java.net.URI;
@@ -35,7 +36,8 @@ class ScheduledBackupTest {
                             "GET",
                             "/cluster/backup",
                             Map.of(Backup.CONFIRM_HEADER, "true"),
-                            null);
+                            null,
+                            NoContent.class);
             server.runOk("put", "orders/pool.max", "20");
             Path file = dir.resolve("a.backup");
 

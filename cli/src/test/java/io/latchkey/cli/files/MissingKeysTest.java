@@ -8,9 +8,11 @@ import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.NoContent;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.compat.AdapterSettings;
+import io.latchkey.server.api.access.RoleRequest;
 import io.latchkey.server.settings.Settings;
 import java.net.URI;
 import java.nio.file.Files;
@@ -93,11 +95,12 @@ class MissingKeysTest {
 
     private void grant(String... rules) throws InterruptedException {
         new ApiClient(List.of(URI.create(server.api())))
-                .sendJson(
+                .send(
                         "PUT",
                         "/access/roles/web",
                         Map.of("Authorization", "Bearer " + KEY),
-                        Map.of("rules", List.of(rules)));
+                        new RoleRequest(List.of(rules), null),
+                        NoContent.class);
     }
 
     private String path(String name) {

@@ -35,6 +35,7 @@ class AdminKeyOptionTest {
               {"entry": "x", "mode": "MUTEX", "session": "0x1", "token": "1", "sinceMs": 1, "owner": "o"}]}],
              "path": "/locks/a", "name": "a", "entry": "x", "token": "1", "session": "0x1", "owner": "o", "held": true,
              "author": "", "from": "", "reason": "", "timeMs": 1, "sessionClosed": false, "otherHolders": 0,
+             "releases": 0, "changed": 0, "memoryBytes": 0, "irreversible": [],
              "leader": 1, "epoch": 1, "version": 0, "zxid": "0", "changing": false, "members": [
               {"serverId": 1, "kind": "VOTER", "role": "LEADING", "state": "up", "signInRequired": false},
               {"serverId": 4, "kind": "VOTER", "role": "FOLLOWING", "state": "up", "signInRequired": false},

@@ -84,10 +84,10 @@ class ApiClientTest {
     void read_fails_over_to_the_next_server_on_503_or_connection_loss() throws InterruptedException {
         for (int fault : new int[] {503, DISCONNECT}) {
             status = fault;
-            assertThat(client().get("/locks")).isEmpty();
+            assertThat(client().get("/locks", NoContent.class)).isNotNull();
         }
         assertThat(requestCount.get()).isGreaterThanOrEqualTo(2);
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks", NoContent.class))
                 .hasMessageContaining("was lost");
     }
 
@@ -95,12 +95,12 @@ class ApiClientTest {
     @Test
     void tls_and_plaintext_mismatch_suggests_the_other_scheme() throws IOException {
         status = DISCONNECT;
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks", NoContent.class))
                 .hasMessageEndingWith("; check that this is the HTTP port, and use https:// if it has TLS enabled");
         try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             new Thread(() -> respondInPlaintext(plain)).start();
             URI secure = URI.create("https://127.0.0.1:" + plain.getLocalPort());
-            assertThatThrownBy(() -> new ApiClient(List.of(secure)).get("/locks"))
+            assertThatThrownBy(() -> new ApiClient(List.of(secure)).get("/locks", NoContent.class))
                     .hasMessageEndingWith("; this port does not use TLS, so use http://" + secure.getAuthority());
         }
     }
@@ -111,8 +111,8 @@ class ApiClientTest {
         status = 400;
         responseBody =
                 "{\"type\": \"urn:latchkey:problem:other-scheme\", \"title\": \"\", \"status\": 0, \"detail\": \"this port requires TLS\"}";
-        assertThat(client().get("/locks")).isEmpty();
-        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks"))
+        assertThat(client().get("/locks", NoContent.class)).isNotNull();
+        assertThatThrownBy(() -> new ApiClient(List.of(uri(failing))).get("/locks", NoContent.class))
                 .hasMessage(uri(failing) + ": this port requires TLS")
                 .extracting(failure -> ((CliException) failure).exitCode())
                 .isEqualTo(ExitCode.UNAVAILABLE);
@@ -122,7 +122,7 @@ class ApiClientTest {
     @Test
     void unresolvable_host_is_reported_as_a_resolution_failure() {
         URI nowhere = URI.create("http://" + "x".repeat(64) + ".invalid:8080");
-        assertThatThrownBy(() -> new ApiClient(List.of(nowhere)).get("/locks"))
+        assertThatThrownBy(() -> new ApiClient(List.of(nowhere)).get("/locks", NoContent.class))
                 .hasMessage("cannot resolve host " + nowhere.getHost() + " of " + nowhere);
     }
 
@@ -159,14 +159,14 @@ class ApiClientTest {
         assumeTrue(Files.exists(full));
         ApiClient saving = new ApiClient(List.of(uri(healthy)))
                 .withExchange(new BackupCommand.Download(full, () -> Files.newOutputStream(full), progress -> {}));
-        assertThatThrownBy(() -> saving.get("/cluster/backup"))
+        assertThatThrownBy(() -> saving.get("/cluster/backup", NoContent.class))
                 .hasMessageStartingWith("cannot write /dev/full: No space left");
     }
 
     @Test
     void client_error_response_is_returned_without_failover() {
         status = 404;
-        assertThatThrownBy(() -> client().get("/locks")).hasMessage("not now");
+        assertThatThrownBy(() -> client().get("/locks", NoContent.class)).hasMessage("not now");
     }
 
     private void respondWithProblem(int code, String type) {
@@ -180,9 +180,10 @@ class ApiClientTest {
     void declined_write_fails_over_and_later_requests_stay_on_that_server(int code, String type) throws Exception {
         respondWithProblem(code, type);
         ApiClient client = client();
-        assertThat(client.send("DELETE", "/config/a/b", Map.of("Authorization", "Bearer token"), null))
-                .isEmpty();
-        assertThat(client.get("/config/a/b")).isEmpty();
+        assertThat(client.sendBytes(
+                        "DELETE", "/config/a/b", Map.of("Authorization", "Bearer token"), null, NoContent.class))
+                .isNotNull();
+        assertThat(client.get("/config/a/b", NoContent.class)).isNotNull();
         assertThat(requestCount.get()).isEqualTo(1);
     }
 
@@ -190,7 +191,7 @@ class ApiClientTest {
     void write_tries_each_server_once_if_all_are_read_only() {
         respondWithProblem(503, "read-only");
         ApiClient client = new ApiClient(List.of(uri(failing), uri(failing).resolve("/other")));
-        assertThatThrownBy(() -> client.send("DELETE", "/config/a/b", Map.of(), null))
+        assertThatThrownBy(() -> client.sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class))
                 .hasMessage("not now");
         assertThat(requestCount.get()).isEqualTo(2);
     }
@@ -200,18 +201,18 @@ class ApiClientTest {
         respondWithProblem(503, "not-serving");
         ApiClient client =
                 new ApiClient(List.of(uri(failing)), null, CredentialSources.only(null), headers -> status = 200);
-        client.send("DELETE", "/config/a/b", Map.of(), null);
+        client.sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class);
         assertThat(requestCount.get()).isEqualTo(2);
     }
 
     @Test
     void write_with_an_unknown_outcome_is_not_retried() {
         status = DISCONNECT;
-        assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
+        assertThatThrownBy(() -> client().sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class))
                 .hasMessageContaining("may have been applied");
         assertThat(requestCount.get()).isEqualTo(1);
         status = 503;
-        assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
+        assertThatThrownBy(() -> client().sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class))
                 .hasMessage("not now");
     }
 
@@ -222,13 +223,14 @@ class ApiClientTest {
         for (String page : List.of("<html>", " ", code == 200 ? "ok" : "{\"detail\": \"no route\"}")) {
             responseBody = page;
             ApiClient client = client();
-            assertThatThrownBy(() -> client.send("DELETE", "/config/a/b", Map.of(), null))
+            assertThatThrownBy(() -> client.sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class))
                     .hasMessageContaining("HTTP " + code + " from a proxy")
                     .hasMessageContaining(code >= 500 ? "may have been applied" : "the proxy's")
                     .extracting(failure -> ((CliException) failure).exitCode())
                     .isEqualTo(code >= 500 ? ExitCode.UNAVAILABLE : ExitCode.FAILED);
-            assertThat(client.send("DELETE", "/config/a/b", Map.of(), null)).isEmpty();
-            assertThat(client().get("/locks")).isEmpty();
+            assertThat(client.sendBytes("DELETE", "/config/a/b", Map.of(), null, NoContent.class))
+                    .isNotNull();
+            assertThat(client().get("/locks", NoContent.class)).isNotNull();
         }
     }
 
@@ -239,7 +241,7 @@ class ApiClientTest {
                     assertThat(wait.toSeconds()).as("4 MB at 1 Mbit/s").isGreaterThan(32);
                     return ApiTransport.AS_TEXT.send(http, request.GET(), wait);
                 })
-                .send("POST", "/namespaces/a/releases", Map.of(), new byte[4_000_000]);
+                .sendBytes("POST", "/namespaces/a/releases", Map.of(), new byte[4_000_000], NoContent.class);
     }
 
     @Test
@@ -254,6 +256,6 @@ class ApiClientTest {
                 http,
                 request,
                 request.build().uri().getPort() == uri(failing).getPort() ? Duration.ofSeconds(1) : wait));
-        assertThat(impatient.get("/locks")).isEmpty();
+        assertThat(impatient.get("/locks", NoContent.class)).isNotNull();
     }
 }

@@ -30,9 +30,14 @@ class OpenApiMessagesTest {
     /** EndedRolloutReport adds this field to the response of any write. */
     private static final String ENDED_ROLLOUTS = "endedRollouts";
 
+    /** Its responses are those of ZooKeeper's AdminServer. */
+    private static final String ZOOKEEPER_COMMAND = "runCommand";
+
     private final Set<String> mismatches = new TreeSet<>();
     private final Set<Class<?>> checked = new HashSet<>();
     private final Set<List<Object>> compared = new HashSet<>();
+    /** The properties of the schemas that have a record. */
+    private final Set<Map<String, JsonObject>> typed = new HashSet<>();
 
     /** A schema with its references and {@code allOf} parts merged. */
     private static final class Schema {
@@ -106,7 +111,18 @@ class OpenApiMessagesTest {
                 .filter(type -> !checked.contains(type))
                 .forEach(type -> mismatches.add(type.getName() + " needs @Message, or a place in such a record"));
 
-        assertThat(records).isNotEmpty();
+        for (OpenApiDocument.Operation operation : OpenApiDocument.operations()) {
+            String id = operation.definition().getString("operationId");
+            for (boolean request : List.of(true, false)) {
+                boolean untyped = bodies(operation.definition(), request).stream()
+                        .anyMatch(body ->
+                                !new Schema(body).properties.isEmpty() && !typed.contains(new Schema(body).properties));
+                if (untyped && !id.equals(ZOOKEEPER_COMMAND)) {
+                    mismatches.add(id + " has no record for its " + (request ? "request" : "response"));
+                }
+            }
+        }
+
         assertThat(String.join("\n", mismatches)).isEmpty();
     }
 
@@ -167,6 +183,7 @@ class OpenApiMessagesTest {
     }
 
     private void compareRecord(Class<?> type, Schema schema, boolean request) {
+        typed.add(schema.properties);
         if (!compared.add(List.of(type, schema.properties, schema.required, request))) {
             return;
         }

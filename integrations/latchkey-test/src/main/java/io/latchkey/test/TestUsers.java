@@ -1,12 +1,12 @@
 package io.latchkey.test;
 
 import io.latchkey.server.api.MessageReader;
+import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.access.RoleRequest;
 import io.latchkey.server.api.access.TokenInfo;
 import io.latchkey.server.api.access.TokenLifetime;
 import io.latchkey.server.api.access.TokenRequest;
 import io.latchkey.server.api.access.UserRequest;
-import io.latchkey.server.http.support.JsonEncoder;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -78,7 +78,7 @@ final class TestUsers {
     private String send(String method, String path, Record body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(api + path))
                 .header("Content-Type", "application/json")
-                .method(method, BodyPublishers.ofString(JsonEncoder.encode(body).toString()));
+                .method(method, BodyPublishers.ofString(new JsonObject(MessageType.members(body)).encode()));
         if (begun) {
             byte[] pair = (ADMINISTRATOR + ":" + password).getBytes(StandardCharsets.UTF_8);
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));

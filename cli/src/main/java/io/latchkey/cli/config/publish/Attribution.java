@@ -1,7 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.api.config.Signature;
 import java.util.Map;
@@ -25,12 +23,6 @@ public record Attribution(String author, String comment, boolean override) {
 
     public Signature signature() {
         return new Signature(author, comment, override);
-    }
-
-    /** Returns a new request body with these fields. */
-    public ObjectNode body() {
-        ObjectNode body = ApiClient.object().put("author", author).put("comment", comment);
-        return override ? body.put("override", true) : body;
     }
 
     /** Returns new headers for a request without a JSON body, which cannot override. */

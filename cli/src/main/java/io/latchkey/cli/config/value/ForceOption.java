@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.value;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.migration.ApolloItems;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.server.api.config.Finding;
@@ -51,12 +50,6 @@ public final class ForceOption {
     /** Prints the response's warnings about values that were accepted anyway. */
     public static void printWarnings(List<Finding> warnings, Consumer<String> output) {
         warnings.forEach(finding -> output.accept("WARNING: " + finding.message()));
-    }
-
-    public static void printWarnings(JsonNode response, Consumer<String> output) {
-        response.path("warnings")
-                .forEach(finding ->
-                        output.accept("WARNING: " + finding.path("message").asText()));
     }
 
     private static @Nullable String problem(String file, byte[] content) {

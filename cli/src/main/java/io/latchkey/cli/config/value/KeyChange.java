@@ -1,10 +1,7 @@
 package io.latchkey.cli.config.value;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.Json;
 import io.latchkey.server.api.config.WantedChange;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,19 +45,5 @@ public record KeyChange(
 
     public WantedChange message() {
         return WantedChange.of(key, value, ifVersion);
-    }
-
-    public ObjectNode json() {
-        return (ObjectNode) Json.tree(message());
-    }
-
-    /** Adds a value to a change, as text if possible. */
-    public static void putValue(ObjectNode change, byte[] value) {
-        String text = ValueFormatter.text(value);
-        if (text != null) {
-            change.put("value", text);
-        } else {
-            change.put("valueBase64", Base64.getEncoder().encodeToString(value));
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.value;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;

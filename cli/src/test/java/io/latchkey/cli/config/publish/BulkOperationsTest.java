@@ -8,8 +8,14 @@ import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
+import io.latchkey.cli.support.NoContent;
+import io.latchkey.server.api.config.KeyValues;
+import io.latchkey.server.api.config.ReleaseList;
+import io.latchkey.server.api.config.ReleaseOutcome;
+import io.latchkey.server.api.draft.DraftList;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,10 +70,15 @@ class BulkOperationsTest {
     /** The first character of each value. */
     private static String initials(String namespace) throws InterruptedException {
         StringBuilder initials = new StringBuilder();
-        api.get("/namespaces/" + namespace + "/values?limit=100000")
-                .path("entries")
-                .forEach(entry -> initials.append(entry.path("value").asText().charAt(0)));
+        api.get("/namespaces/" + namespace + "/values?limit=100000", KeyValues.class)
+                .entries()
+                .forEach(entry -> initials.append(entry.value().charAt(0)));
         return initials.toString();
+    }
+
+    private static ReleaseOutcome post(String path, JsonNode body) throws InterruptedException {
+        byte[] json = body.toString().getBytes(StandardCharsets.UTF_8);
+        return api.sendBytes("POST", path, Map.of("Content-Type", "application/json"), json, ReleaseOutcome.class);
     }
 
     private static void publishSmall(String namespace, int count, String keyFormat) throws InterruptedException {
@@ -78,7 +89,7 @@ class BulkOperationsTest {
                     .forEach(i -> changes.addObject()
                             .put("key", keyFormat.formatted(i))
                             .put("value", "v"));
-            api.sendJson("POST", "/namespaces/" + namespace + "/releases", body);
+            post("/namespaces/" + namespace + "/releases", body);
         }
     }
 
@@ -176,11 +187,9 @@ class BulkOperationsTest {
                 .contains("7 keys in 3 releases");
         assertThat(initials("shop")).isEqualTo("bbbbbbb");
 
-        JsonNode first = api.sendJson(
-                "POST",
-                "/namespaces/shop/restore",
-                ApiClient.object().put("at", "3").put("split", true));
-        assertThat(first.path("more").asBoolean()).isTrue();
+        ReleaseOutcome first = post(
+                "/namespaces/shop/restore", ApiClient.object().put("at", "3").put("split", true));
+        assertThat(first.remainder().more()).isTrue();
         assertThat(initials("shop")).isEqualTo("aaabbbb");
 
         server.runOk("rollback", "shop", "--to-release", "3");
@@ -194,13 +203,14 @@ class BulkOperationsTest {
         var changes = body.putArray("changes");
         IntStream.range(0, 5)
                 .forEach(i -> changes.addObject().put("key", "k" + i).put("delete", true));
-        api.sendJson("POST", "/namespaces/wide/releases", body);
+        post("/namespaces/wide/releases", body);
 
         server.runOk("rollback", "wide", "--release", "3");
         server.runOk("rollback", "wide", "--release", "3");
 
         assertThat(initials("wide")).isEqualTo("aaaaa");
-        assertThat(api.get("/namespaces/wide/releases").path("releases")).hasSize(5);
+        assertThat(api.get("/namespaces/wide/releases", ReleaseList.class).releases())
+                .hasSize(5);
     }
 
     @Test
@@ -218,11 +228,13 @@ class BulkOperationsTest {
         server.runOk("put", "source/b", "2");
         server.runOk("drafts", "save", "target/b", "other");
         assertThat(server.run("copy", "source", "target", "--draft").exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(api.get("/namespaces/target/drafts").path("drafts")).hasSize(1);
+        assertThat(api.get("/namespaces/target/drafts", DraftList.class).drafts())
+                .hasSize(1);
 
-        api.send("DELETE", "/namespaces/target/drafts/b", Map.of(), null);
+        api.send("DELETE", "/namespaces/target/drafts/b", null, NoContent.class);
         server.runOk("copy", "source", "target", "--draft", "--only", "a");
         server.runOk("copy", "source", "target", "--draft");
-        assertThat(api.get("/namespaces/target/drafts").path("drafts")).hasSize(2);
+        assertThat(api.get("/namespaces/target/drafts", DraftList.class).drafts())
+                .hasSize(2);
     }
 }

@@ -22,7 +22,6 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -268,7 +267,7 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
     private void putRole(ApiRequest request) {
         String name = name(request, "role");
         RoleRequest body = request.body(RoleRequest.class);
-        List<Permission> rules = BodyFields.parseOrReject(
+        List<Permission> rules = ProblemException.parseOrReject(
                 () -> body.rules().stream().map(Permission::parse).toList());
         AuthenticatedCaller caller = request.caller();
         Role role = new Role(name, rules);
@@ -289,9 +288,9 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
 
     /** Explains whether an action is allowed and by which rule. Only administrators may query other identities. */
     private void explain(ApiRequest request) {
-        Action verb = BodyFields.parseOrReject(
+        Action verb = ProblemException.parseOrReject(
                 () -> Permission.parse(required(request, "verb")).verb());
-        Resource target = BodyFields.parseOrReject(() -> Resource.parse(verb, required(request, "target")));
+        Resource target = ProblemException.parseOrReject(() -> Resource.parse(verb, required(request, "target")));
         String principal = request.query("who");
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {

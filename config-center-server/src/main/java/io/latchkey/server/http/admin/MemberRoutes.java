@@ -14,7 +14,6 @@ import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -127,7 +126,7 @@ public record MemberRoutes(HttpLoopContext loop) {
             throw inProgress();
         }
         expectVersion(request, tree);
-        QuorumConfig next = BodyFields.parseOrReject(() -> update.apply(now));
+        QuorumConfig next = ProblemException.parseOrReject(() -> update.apply(now));
         Request reconfigure = new Request.Reconfigure(
                 QuorumFormat.encode(next), loop.cluster().membership().zxid(tree));
         Caller by = request.caller().caller();

@@ -13,7 +13,6 @@ import io.latchkey.server.api.webhook.WebhookTestResult;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -82,7 +81,7 @@ public final class WebhookRoutes {
     /** The response is the only place where the signing secret appears. */
     private Future<ApiResponse> add(ApiRequest request) {
         WebhookRequest body = request.smallBody(WebhookRequest.class);
-        Webhook webhook = BodyFields.parseOrReject(() -> Webhook.create(
+        Webhook webhook = ProblemException.parseOrReject(() -> Webhook.create(
                 body.name(),
                 body.url(),
                 body.events(),

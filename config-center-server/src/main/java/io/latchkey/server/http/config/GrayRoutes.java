@@ -37,7 +37,6 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
@@ -231,7 +230,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         }
         GrayTargeting audience = new GrayTargeting(
                 labels,
-                BodyFields.parseOrReject(
+                ProblemException.parseOrReject(
                         () -> addresses.stream().map(IpNetwork::new).toList()),
                 new HashSet<>(requireNonNullElse(rules.instances(), List.of())),
                 requireNonNullElse(rules.percent(), GrayTargeting.ALL));

@@ -13,7 +13,6 @@ import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
@@ -59,7 +58,7 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
 
     /** @throws ProblemException if the parameter is not a time in the past */
     static PointInTime pointInTime(HttpLoopContext loop, String text) {
-        PointInTime moment = BodyFields.parseOrReject(() -> PointInTime.parse(text));
+        PointInTime moment = ProblemException.parseOrReject(() -> PointInTime.parse(text));
         if (moment instanceof PointInTime.AtTime at && at.timeMs() > loop.wallClockMs()) {
             throw ProblemException.badRequest("'" + text + "' is in the future; specify a past time");
         }

@@ -1,7 +1,6 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.ExpansionBudget;
-import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,13 +37,5 @@ public final class ApiJson {
 
     public static <T, E> List<E> list(Collection<T> all, Function<? super T, E> form) {
         return list(all.stream(), form);
-    }
-
-    public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
-        return new JsonArray(list(all, form));
-    }
-
-    public static <T> JsonArray array(Collection<T> all, Function<? super T, ?> form) {
-        return array(all.stream(), form);
     }
 }

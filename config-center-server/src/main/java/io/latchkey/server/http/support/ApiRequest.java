@@ -22,7 +22,6 @@ import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -378,7 +377,13 @@ public final class ApiRequest {
 
     /** Returns the JSON body as a record of {@code io.latchkey.server.api}. */
     public <T extends Record> T body(Class<T> type) {
-        return MessageReader.request(json().getMap(), type);
+        Buffer body = Objects.requireNonNullElseGet(context.body().buffer(), Buffer::buffer);
+        // A body that is declared as JSON was checked when it arrived. A task has less memory left while it holds the
+        // values.
+        if (!endpoint.content().isJson() || ExpansionBudget.isActive()) {
+            ExpansionBudget.charge(JsonBody.parsedBytes(body) + 2L * body.length());
+        }
+        return MessageReader.request(JsonBody.parse(body).getMap(), type);
     }
 
     /** Like {@link #body}, for a body without values or long lists. */
@@ -387,24 +392,6 @@ public final class ApiRequest {
             throw ProblemException.tooLarge("request body exceeds the limit of " + SMALL_BODY_BYTES_MAX + " bytes");
         }
         return body(type);
-    }
-
-    /** Returns the body as a JSON object. */
-    public JsonObject json() {
-        Buffer body = Objects.requireNonNullElseGet(context.body().buffer(), Buffer::buffer);
-        // A body that is declared as JSON was checked when it arrived. A task has less memory left while it holds the
-        // values.
-        if (!endpoint.content().isJson() || ExpansionBudget.isActive()) {
-            ExpansionBudget.charge(JsonBody.parsedBytes(body) + 2L * body.length());
-        }
-        return JsonBody.parse(body);
-    }
-
-    /** Returns the body as a JSON object, rejecting unknown fields. */
-    public JsonObject json(Set<String> known) {
-        JsonObject body = json();
-        BodyFields.checkFields(body, known);
-        return body;
     }
 
     /** Sends the reply when it completes, or the problem if it fails. */

@@ -60,6 +60,7 @@ public record ApiResponse(
         return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept"), message);
     }
 
+    /** For the adapters, whose protocols belong to other products. */
     public static ApiResponse ok(JsonObject json) {
         return new ApiResponse(200, Map.of(), json);
     }
@@ -72,11 +73,6 @@ public record ApiResponse(
     public static ApiResponse value(String tag, byte[] value) {
         String type = StrictText.utf8(value) == null ? "application/octet-stream" : "text/plain; charset=utf-8";
         return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept", "Content-Type", type), Buffer.buffer(value));
-    }
-
-    /** Returns a key as JSON. */
-    public static ApiResponse entry(String tag, JsonObject json) {
-        return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept"), json);
     }
 
     public static ApiResponse notModified(String tag) {

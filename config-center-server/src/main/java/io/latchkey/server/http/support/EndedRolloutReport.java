@@ -5,7 +5,6 @@ import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +25,8 @@ public record EndedRolloutReport(HttpLoopContext loop, ApiRequest request, DataT
 
     /** Bounds the header. One namespace has fewer active rollouts. */
     private static final int LISTED_MAX = 50;
+
+    private record Listed(String namespace, int number, String state) {}
 
     /** @param namespaces those that the write may have changed */
     public Future<ApiResponse> addTo(ApiResponse response, Collection<String> namespaces) {
@@ -60,17 +61,10 @@ public record EndedRolloutReport(HttpLoopContext loop, ApiRequest request, DataT
             headers.merge(HEADER, namespace + "/" + ended.number() + "=" + ended.state(), (a, b) -> a + ", " + b);
         }
         Buffer body = response.body();
-        JsonArray listed = ApiJson.array(
-                all,
-                ended -> new JsonObject()
-                        .put("namespace", ended.namespace())
-                        .put("number", ended.number())
-                        .put("state", ended.state()));
+        List<Listed> listed = ApiJson.list(all, ended -> new Listed(ended.namespace(), ended.number(), ended.state()));
         return new ApiResponse(
                 response.status(),
                 headers,
-                body == null
-                        ? null
-                        : new JsonObject(body).put("endedRollouts", listed).toBuffer());
+                body == null ? null : JsonEncoder.encode(new JsonObject(body).put("endedRollouts", listed)));
     }
 }

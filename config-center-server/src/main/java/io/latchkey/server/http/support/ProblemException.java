@@ -16,6 +16,7 @@ import io.latchkey.server.security.authz.Invalidation;
 import io.latchkey.server.security.authz.Permission;
 import io.vertx.ext.web.handler.HttpException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,6 +129,15 @@ public final class ProblemException extends RuntimeException {
 
     public static ProblemException badRequest(String detail) {
         return of(400, "bad-request", "Bad request", detail);
+    }
+
+    /** Runs a parser that reports invalid input with IllegalArgumentException. */
+    public static <T> T parseOrReject(Supplier<T> parsing) {
+        try {
+            return parsing.get();
+        } catch (IllegalArgumentException e) {
+            throw badRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Checks a field of a request whose bounds depend on settings. */

@@ -578,6 +578,37 @@ class ArchitectureRulesTest {
         };
     }
 
+    /**
+     * A renamed field must fail to compile. The exempt classes edit a stored audit record or draft, or add a field to the
+     * response of any write.
+     */
+    @ArchTest
+    static final ArchRule ROUTES_USE_TYPED_MESSAGES = noClasses()
+            .that()
+            .resideInAPackage("io.latchkey.server.http..")
+            .and()
+            .haveNameNotMatching(".*\\.(TimelineRoutes|DraftRoutes|EndedRolloutReport)")
+            .should()
+            .callMethodWhere(target(owner(nameMatching("io\\.vertx\\.core\\.json\\.JsonObject")))
+                    .and(target(nameMatching("of|put.*|mergeIn|containsKey|get(?!Map).*"))));
+
+    /**
+     * Only {@code cli.support} sees the server's JSON. Other products have their own formats, and the exempt classes read a
+     * local file or assemble the JSON output of a plan.
+     */
+    @ArchTest
+    static final ArchRule COMMANDS_USE_TYPED_MESSAGES = noClasses()
+            .that()
+            .resideInAPackage(COMMANDS)
+            .and()
+            .resideOutsideOfPackages("..cli.support", "..cli.kubernetes", "..cli.migration")
+            .and()
+            .haveNameNotMatching(
+                    ".*\\.(DirectoryMirror|Plan(Executor|Preview)|Publisher|(Import|Restore|Rm|Rollback)Command)(\\$.*)?")
+            .should()
+            .callMethodWhere(target(owner(resideInAPackage("com.fasterxml.jackson.databind..")))
+                    .and(target(nameMatching("path|get|at|has.*|put.*|set|with.*"))));
+
     /** Locks store no configuration, and a Nacos publish only compares the value with the MD5 in the request. */
     @ArchTest
     static final ArchRule VALUES_ARE_READ_THROUGH_CONFIG_READER = noClasses()
