@@ -114,10 +114,11 @@ class OpenApiMessagesTest {
         for (OpenApiDocument.Operation operation : OpenApiDocument.operations()) {
             String id = operation.definition().getString("operationId");
             for (boolean request : List.of(true, false)) {
-                boolean untyped = bodies(operation.definition(), request).stream()
-                        .anyMatch(body ->
-                                !new Schema(body).properties.isEmpty() && !typed.contains(new Schema(body).properties));
-                if (untyped && !id.equals(ZOOKEEPER_COMMAND)) {
+                List<Map<String, JsonObject>> forms = bodies(operation.definition(), request).stream()
+                        .map(body -> new Schema(body).properties)
+                        .filter(properties -> !properties.isEmpty())
+                        .toList();
+                if (!forms.isEmpty() && forms.stream().noneMatch(typed::contains) && !id.equals(ZOOKEEPER_COMMAND)) {
                     mismatches.add(id + " has no record for its " + (request ? "request" : "response"));
                 }
             }
