@@ -123,7 +123,17 @@ final class ReadOperations {
             Invariant.OUTCOMES.checkEquals(expected, actual, "the values");
         }
         checkVerdict(new Attempt(run, attempt.actor, namespace).readsOnly(), keys.getFirst());
+        checkParts(new Attempt(run, attempt.actor, namespace).readsOnly(), keys.getFirst());
         checkPlan(new Attempt(run, attempt.actor, namespace).readsOnly().mayRejectIf(!readsAny, Rejection.FORBIDDEN));
+    }
+
+    private static void checkParts(Attempt attempt, String key) {
+        JsonObject body = JsonObject.of("changes", JsonArray.of(JsonObject.of("key", key, "bytes", 1)));
+        if (attempt.mayRejectIf(!attempt.account.canWrite(attempt.namespace, key), Rejection.FORBIDDEN)
+                .send("POST", attempt.namespace.path() + "/plan/parts", body)) {
+            Invariant.OUTCOMES.checkEquals(
+                    JsonArray.of(1), attempt.response().json().getJsonArray("counts"), "the parts");
+        }
     }
 
     /** A plan that prunes everything deletes exactly the readable keys. */
