@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.latchkey.server.api.locks.LockList;
+import io.latchkey.server.http.support.JsonEncoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,6 +14,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,7 +49,9 @@ class LocksWatchTest {
     }
 
     private void respond(HttpExchange exchange) throws IOException {
-        byte[] body = ("{\"locks\":[{\"name\":\"holder " + holders + "\"}]}").getBytes(StandardCharsets.UTF_8);
+        LockList.Lock lock = new LockList.Lock("/locks/a", "holder " + holders, "LOCK", 0, List.of(), 0, List.of());
+        byte[] body = JsonEncoder.encode(new LockList(1, true, 1, 1, 0, 0, List.of(lock), null, null))
+                .getBytes();
         requests.add("locks"); // before responding, because the next request may follow immediately
         exchange.sendResponseHeaders(200, body.length);
         try (OutputStream out = exchange.getResponseBody()) {
