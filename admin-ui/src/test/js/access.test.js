@@ -45,6 +45,11 @@ test('groups the rules of a role by area and action', () => {
   assert.deepEqual(names('tree', 'write'), []);
 });
 
+test('a role that can only download backups does not look empty', () => {
+  const allowed = access.permissionGrid(['backup server']).filter(one => one.names.length);
+  assert.deepEqual(allowed, [{ area: 'cluster', verb: 'backup', names: [''] }]);
+});
+
 test('parses a day or a time range from the URL', () => {
   const times = (/** @type {string} */ query) => access.parseTimeFilter(new URLSearchParams(query));
   const begin = new Date('2026-12-24T00:00').getTime();

@@ -4,7 +4,7 @@ import * as api from '../api.js';
 import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 
-const VERBS = ['read', 'write', 'lock', 'administer'];
+const VERBS = ['read', 'write', 'lock', 'administer', 'backup'];
 
 export function PermissionCheck() {
   const [decision, setDecision] = useState(/** @type {any} */ (null));
@@ -15,7 +15,7 @@ export function PermissionCheck() {
   }, setDecision);
   return html`
     <h2>${t('access.why')}</h2>
-    <form class="question" onSubmit=${submit}>
+    <form class="question" onSubmit=${submit} onInput=${() => setDecision(null)}>
       <label class="field"><span>${t('why.who')}</span><input name="who" required autocomplete="off" /></label>
       <label class="field"><span>${t('why.verb')}</span>
         <select name="verb">${VERBS.map(verb => html`<option value=${verb}>${t(`why.${verb}`)}</option>`)}</select></label>

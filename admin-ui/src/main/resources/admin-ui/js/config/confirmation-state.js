@@ -64,6 +64,7 @@ export function useConfirmation(change, onResult) {
   const [form, setForm] = useState(change.form ?? {});
   const [override, setOverride] = useState(false);
   const [canaryRefused, setCanaryRefused] = useState(false);
+  const [storedCount, setStoredCount] = useState(0);
   // Both the user and the browser resend a request whose response was lost.
   const [attempt] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join('-'));
   /** @param {Form} part */
@@ -136,7 +137,8 @@ export function useConfirmation(change, onResult) {
       refresh();
       return null;
     }
-    const result = await write(asDraft).catch(e => {
+    const result = await write(asDraft).catch((/** @type {Error & {storedBefore?: number}} */ e) => {
+      setStoredCount(count => count + (e.storedBefore ?? 0));
       if (api.isRefusedByCanary(e)) setCanaryRefused(true);
       if (!api.isVersionConflict(e) || (stored && !stored.conditional)) throw e;
       return rebase(e);
@@ -172,6 +174,7 @@ export function useConfirmation(change, onResult) {
     override,
     setOverride,
     canaryRefused,
+    storedCount,
     policy,
     route,
     recipients,

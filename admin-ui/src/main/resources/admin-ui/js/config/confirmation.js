@@ -108,6 +108,7 @@ function Warnings({ change, state }) {
   const update = concurrent && t('publish.meanwhile', { n: concurrent.version, key: concurrent.key });
   const planError = state.route.fresh && state.preview.error;
   const partial = stored && left.length > 0 && t('drafts.partial', { keys: left.join(', ') });
+  const interrupted = state.storedCount > 0 && t('change.interrupted', { n: formatNumber(state.storedCount) });
   return html`
     ${
       findings.length > 0 &&
@@ -131,6 +132,7 @@ function Warnings({ change, state }) {
     </div>
     ${planError && html`<${PlanError} error=${planError} proposes=${decision.action === 'propose'} />`}
     ${update && !state.busy && html`<div class="banner warn" role="alert">${update}</div>`}
+    ${interrupted && html`<div class="banner warn" role="alert">${interrupted}</div>`}
     ${error && html`<${Failure} error=${error} />`}`;
 }
 

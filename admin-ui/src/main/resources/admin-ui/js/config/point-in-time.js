@@ -69,7 +69,7 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
   const different = rows.filter(row => row.differs);
   const then = rows.filter(row => row.entries[0]);
   const page = usePage(whole ? then : different, [whole]);
-  if (isFuture(at) || error?.status === 400) return html`<${Unavailable} text=${t('past.future')} />`;
+  if (isFuture(at) || (error?.status === 400 && parsePointInTime(at))) return html`<${Unavailable} text=${t('past.future')} />`;
   if (error?.status === 410) return html`<${Unavailable} text=${t('past.gone')} detail=${error.message} />`;
   if (!answer) return html`<${ListState} ...${list} />`;
   const when = parsePointInTime(at);

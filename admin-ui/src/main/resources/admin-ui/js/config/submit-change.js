@@ -17,10 +17,15 @@ import * as api from '../api.js';
  * @property {number} [rollout] the rollout that it publishes
  */
 
-/** Sends one part at a time, and returns the last response. @param {Step[][]} parts @param {(part: Step[]) => Promise<any>} send */
+/**
+ * Sends one part at a time, and returns the last response. A failure has the number of changes that were stored before it in `storedBefore`.
+ * @param {Step[][]} parts @param {(part: Step[]) => Promise<any>} send
+ */
 export async function inTurn(parts, send) {
   let result;
-  for (const part of parts) result = await send(part);
+  for (const [i, part] of parts.entries()) {
+    result = await send(part).catch(e => { throw Object.assign(e, { storedBefore: parts.slice(0, i).flat().length }); });
+  }
   return result;
 }
 

@@ -61,7 +61,7 @@ export const anonymousRules = roles => roles.find(role => role.name === ANONYMOU
 
 /** Permission areas and their resource prefixes. @type {[area: string, starts: string[]][]} */
 const AREAS = [['config', ['config:']], ['locks', ['lock:', 'election:']], ['tree', ['path:']], ['cluster', ['server']]];
-const VERBS = ['read', 'write', 'administer'];
+const VERBS = ['read', 'write', 'backup', 'administer'];
 
 /**
  * Groups rules by area and action. An empty name means all resources. `lock` is shown as write access to locks.

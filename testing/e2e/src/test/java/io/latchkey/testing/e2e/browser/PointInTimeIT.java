@@ -83,5 +83,8 @@ class PointInTimeIT extends BrowserTestBase {
         browser.see("#past", "there were no keys");
         browser.choose("#when input", "9999-02-03T04:05");
         browser.see("#no-past", "is in the future");
+        open("config/known?at=yesterday");
+        browser.see("main", "'yesterday' must be a release number");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("at=yesterday"));
     }
 }

@@ -313,6 +313,8 @@ class SignInIT extends BrowserTestBase {
         browser.press(Keys.ENTER);
         browser.see("main .banner.ok", "role team allows: write config:orders");
         browser.screenshot("why");
+        browser.fill("main input[name=target]", "billing/limit");
+        browser.awaitAbsent("main .banner.ok", "");
 
         browser.click("main nav a", "Users");
         browser.click("button[aria-label='Edit tom']");

@@ -1,6 +1,7 @@
 package io.latchkey.testing.e2e.browser;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockClient;
@@ -148,6 +149,23 @@ class TrueClaimsIT extends BrowserTestBase {
         open("config/forgetful?tab=deleted");
         browser.see("#deleted td", "value not retained");
         browser.awaitAbsent("#deleted button", "Restore");
+    }
+
+    @Test
+    void a_change_that_stops_between_its_releases_says_what_was_stored() throws Exception {
+        String large = "x\n".repeat(400_000);
+        others.publish("whole", "a", large);
+        others.publish("whole", "b", large);
+        others.publish("halves", "b", "old");
+        open("config/whole?tab=compare&with=halves");
+        browser.click(".mirror", "Make halves equal");
+        browser.see("dialog", "split into 2 releases");
+        others.publish("halves", "b", "later");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+        browser.see("dialog", "Only a part was stored: 1 change.");
+        assertThat(others.text("halves", "a")).isEqualTo(large);
+        assertThat(others.text("halves", "b")).isEqualTo("later");
     }
 
     @ParameterizedTest

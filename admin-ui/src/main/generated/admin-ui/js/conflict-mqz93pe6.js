@@ -1,4 +1,4 @@
-import{html as s}from"../vendor/ui.js";import{G as $,t,H as p,I as k,J as v,K as g,M as y}from"./app.js";import{V as b,v as c}from"./config-b68e9erg.js";import"../vendor/diff.js";function C({title:f,text:m,name:l,draft:o,theirs:n,onDecided:i,onClose:a}){const r=()=>{const u={theirs:c(n),mine:t("conflict.mine")},e=g(o,n,u);e.conflicts&&y(t("conflict.marked",{n:e.conflicts}),"bad"),i(e.draft,e.conflicts===0)};return s`<${$} title=${f} onClose=${a}><div class="conflict">
+import{html as s}from"../vendor/ui.js";import{G as $,t,H as p,I as k,J as v,K as g,M as y}from"./app.js";import{V as b,v as c}from"./config-ihypgkso.js";import"../vendor/diff.js";function C({title:f,text:m,name:l,draft:o,theirs:n,onDecided:i,onClose:a}){const r=()=>{const u={theirs:c(n),mine:t("conflict.mine")},e=g(o,n,u);e.conflicts&&y(t("conflict.marked",{n:e.conflicts}),"bad"),i(e.draft,e.conflicts===0)};return s`<${$} title=${f} onClose=${a}><div class="conflict">
     <div class="banner warn" role="alert">${m}</div>
     <h3>${t("conflict.they")}</h3>
     <${b} name=${l} before=${o.base} after=${n} labels=${[c(o.base),c(n)]} />
