@@ -135,7 +135,7 @@ class AttentionApiTest extends RolloutApiTestBase {
                 "polled/subscriptions",
                 "'id': 'subscription-1', 'instance': 'web-1', 'application': 'web', 'sequence': 1"));
 
-        assertThat(objects(ok(get("/api/v1/instances", admin)), "instances"))
+        assertThat(objects(ok(get("/api/v1/instances", createUserWithRules("poller", "read polled/"))), "instances"))
                 .map(each -> each.getString("instance") + each.getJsonArray("reads"))
                 .containsExactly("web-1[\"polled\"]");
         assertThat(ok(get("/api/v1/instances", createUserWithRules("other", "read billing/")))

@@ -289,7 +289,10 @@ class DeliveryStatusTest extends ApplicationFixture {
         examined.clear();
 
         assertThat(put("item2", "2")).contains(APPLIED, "nothing has read 'item2'");
-        assertThat(examined).filteredOn(name -> name.startsWith("item")).allMatch(name -> name.startsWith("item2"));
+        // The previous change may still be in its last evaluation.
+        assertThat(examined)
+                .filteredOn(name -> name.startsWith("item"))
+                .allMatch(name -> name.matches("item[02](\\[0])?"));
         ConfigWatchLifecycle watch = context.getBean(ConfigWatchLifecycle.class);
         assertThat(watch.unused()).containsOnlyKeys(namespace + "/item1");
 
