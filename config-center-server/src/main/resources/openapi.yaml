@@ -1512,6 +1512,7 @@ paths:
         need not exist. Publish each step with the version of `current` as `ifVersion`, or with 0 if there is none.
       parameters:
         - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
           description: Maximum number of steps

@@ -33,7 +33,7 @@ public record PlanRoutes(HttpLoopContext loop) {
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.of(POST, PLAN, RequiredPermission.someKeys(), this::plan, "limit")
+                Endpoint.of(POST, PLAN, RequiredPermission.someKeys(), this::plan, "limit", HttpLoopContext.CONSISTENCY)
                         .withBody(RequestBodyType.VALUES),
                 Endpoint.of(POST, PLAN + "/parts", RequiredPermission.someKeys(Action.WRITE), this::parts)
                         .withBody(RequestBodyType.VALUES));

@@ -65,6 +65,21 @@ class LaggingServerTest {
         }
     }
 
+    /** A plan without changes is not followed by a write, whose condition would reveal that it was stale. */
+    @Test
+    void a_plan_compares_with_what_another_server_has_acknowledged() {
+        ScriptedEngine engine = ScriptedEngine.serving();
+        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine)) {
+            server.publish("orders", "max", "1");
+
+            engine.commitElsewhere(new Request.SetData("/config/orders/max", new byte[] {'2'}, Request.ANY_VERSION));
+
+            JsonObject wanted = JsonObject.of("changes", JsonArray.of(JsonObject.of("key", "max", "value", "1")));
+            JsonArray steps = json(server.post(ORDERS + "/plan", wanted)).getJsonArray("steps");
+            assertThat(steps.getJsonObject(0).getString("kind")).isEqualTo("CHANGE");
+        }
+    }
+
     @Test
     @Tag("access-05")
     void a_new_cluster_accepts_its_first_user_before_every_member_has_reported() {
