@@ -83,7 +83,7 @@ final class Planner {
         }
         NavigableMap<String, KeyWrite> wanted = new TreeMap<>();
         if (!request.changes().isEmpty()) {
-            ReleaseBody.edits(namespace, request.changes())
+            ReleaseBody.editsOfAnySize(namespace, request.changes())
                     .forEach(edit -> wanted.put(edit.key().key(), edit));
         }
         String end = request.more() ? wanted.lastKey() : null;
@@ -168,6 +168,8 @@ final class Planner {
         Kind kind = kind(current, wanted.value());
         if (kind.writes() && !wanted.condition().holds(current)) {
             kind = Kind.CONFLICT;
+        } else if (kind.writes()) {
+            ReleaseBody.checkSize(wanted);
         }
         return new PlanStep(wanted.key().key(), kind, entry(current), null, kind.writes() ? undone(wanted) : null);
     }

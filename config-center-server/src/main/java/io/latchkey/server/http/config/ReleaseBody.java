@@ -95,6 +95,21 @@ public final class ReleaseBody {
     }
 
     public static List<KeyWrite> edits(String namespace, List<WantedChange> changes) {
+        List<KeyWrite> edits = editsOfAnySize(namespace, changes);
+        edits.forEach(ReleaseBody::checkSize);
+        return edits;
+    }
+
+    static void checkSize(KeyWrite edit) {
+        byte[] value = edit.value();
+        if (value != null && value.length > VALUE_BYTES_MAX) {
+            throw ProblemException.tooLarge("the value of key '" + edit.key().key() + "' is " + value.length
+                    + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX + " bytes");
+        }
+    }
+
+    /** For a comparison with stored values, which are larger if a ZooKeeper client has written them. */
+    static List<KeyWrite> editsOfAnySize(String namespace, List<WantedChange> changes) {
         if (changes.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"changes\" must be a non-empty array, for example {\"changes\": [{\"key\": \"pool.max\","
@@ -133,14 +148,9 @@ public final class ReleaseBody {
 
     /** Returns null if the key is to be deleted. */
     private static byte @Nullable [] value(WantedChange change) {
-        byte[] value = change.value() != null
+        return change.value() != null
                 ? change.value().getBytes(StandardCharsets.UTF_8)
                 : change.valueBase64() != null ? decoded(change.key(), change.valueBase64()) : null;
-        if (value != null && value.length > VALUE_BYTES_MAX) {
-            throw ProblemException.tooLarge("the value of key '" + change.key() + "' is " + value.length
-                    + " bytes, which exceeds the limit of " + VALUE_BYTES_MAX + " bytes");
-        }
-        return value;
     }
 
     private static byte[] decoded(String key, String base64) {

@@ -2,15 +2,21 @@ package io.latchkey.server.http.config;
 
 import static io.latchkey.server.http.HttpTestServer.json;
 import static io.latchkey.server.http.ProblemAssertions.assertProblem;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.api.MessageReader;
 import io.latchkey.server.api.plan.Plan;
 import io.latchkey.server.api.plan.PlanStep;
 import io.latchkey.server.http.HttpTestServer;
+import io.latchkey.server.http.ScriptedEngine;
+import io.latchkey.server.http.StandaloneHttpServer;
+import io.latchkey.zab.tree.Request;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -135,6 +141,22 @@ class PlanApiTest {
                         .steps())
                 .extracting(PlanStep::undoes)
                 .containsOnlyNulls();
+    }
+
+    @Test
+    void a_value_above_the_http_limit_fails_a_plan_only_if_it_would_be_written() {
+        String large = "x".repeat(ReleaseBody.VALUE_BYTES_MAX + 1);
+        try (StandaloneHttpServer own =
+                new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving())) {
+            own.publish("large", "same", "1");
+            own.submit(new Request.SetData("/config/large/same", large.getBytes(UTF_8), Request.ANY_VERSION));
+            Function<String, HttpResponse<String>> plan = key -> own.post(
+                    "/api/v1/namespaces/large/plan",
+                    JsonObject.of("changes", JsonArray.of(JsonObject.of("key", key, "value", large))));
+
+            assertThat(plan.apply("same").body()).contains("UNCHANGED");
+            assertProblem(plan.apply("new"), 413, "too-large");
+        }
     }
 
     @Test
