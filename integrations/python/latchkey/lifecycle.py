@@ -14,8 +14,10 @@ import signal
 import sys
 import threading
 import time
+import traceback
 import warnings
 import weakref
+from types import FrameType
 from typing import Any, Dict, List, Optional, Protocol, Set
 
 from .concurrency import _REQUEST_TIMEOUT, _RESPONSE_GRACE, _start
@@ -48,6 +50,7 @@ _open_views: Set[_OpenView] = set()
 _restart_lock = threading.RLock()
 _parent_process = 0  # the ID of this process if it has forked
 _foreign_handlers: Dict[int, object] = {}  # weak references to the application's signal handlers
+_worker_frame: Optional[FrameType] = None  # the call that runs this process, if it is a worker of multiprocessing
 
 
 def _close_all(leases: List[_OpenLease], views: List[_OpenView], reason: str, failure: Optional[str]) -> None:
@@ -103,6 +106,18 @@ def _failure_at_close() -> Optional[str]:
     return None if _failure(sys.exc_info()[1]) else ""
 
 
+def _find_worker_frame() -> Optional[FrameType]:
+    """multiprocessing catches a worker's exception before the exit hooks run. Only its own frame keeps the status."""
+    for frame, _ in traceback.walk_stack(sys._current_frames().get(threading.main_thread().ident or 0)):
+        if frame.f_globals.get("__package__") == "multiprocessing" and "exitcode" in frame.f_code.co_varnames:
+            return frame
+    return None
+
+
+def _worker_failure() -> str:
+    return _status_failure(_worker_frame.f_locals.get("exitcode")) if _worker_frame else ""
+
+
 def _has_children() -> bool:
     try:
         if hasattr(os, "waitid"):
@@ -150,9 +165,9 @@ def _release_after(parent: int, leases: List[_OpenLease]) -> None:
 
 
 def _at_exit() -> None:
-    """Python hides the status of sys.exit() from this hook, so only an uncaught exception is a failure."""
+    """Python hides the status of sys.exit() from this hook, so only an uncaught exception or a worker can fail."""
     uncaught = None if hasattr(sys, "ps1") else getattr(sys, "last_value", None)  # an interactive session survives it
-    _close_all([], list(_open_views), "", _failure(uncaught))
+    _close_all([], list(_open_views), "", _failure(uncaught) or _worker_failure())
     _release_at_exit(threading.current_thread())
 
 
@@ -207,7 +222,7 @@ def _on_celery_worker_exit(exitcode: object = None, **_: Any) -> None:
 
 def _on_worker_exit() -> None:
     """Runs when the target of a multiprocessing worker has ended. The process lasts until its threads have too."""
-    failure, exiting = _failure(sys.exc_info()[1]), threading.current_thread()
+    failure, exiting = _failure(sys.exc_info()[1]) or _worker_failure(), threading.current_thread()
 
     def working() -> List[threading.Thread]:
         return [t for t in threading.enumerate() if not t.daemon and t not in (exiting, threading.current_thread())]
@@ -225,11 +240,13 @@ def _on_worker_exit() -> None:
 
 def _observe_worker_exit(_: object = None) -> None:
     """A worker of multiprocessing skips the atexit handlers, and discards the finalizers that it inherits."""
+    global _worker_frame
+    _worker_frame = _find_worker_frame()
     multiprocessing.util.Finalize(None, _on_worker_exit, exitpriority=0)
 
 
 multiprocessing.util.register_after_fork(_observe_worker_exit, _observe_worker_exit)
-if multiprocessing.parent_process():
+if _find_worker_frame():
     _observe_worker_exit()
 atexit.register(_at_exit)
 if hasattr(os, "register_at_fork"):

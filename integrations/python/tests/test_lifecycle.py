@@ -21,6 +21,16 @@ def worker(method, work):
     process = multiprocessing.get_context(method).Process(target=work)
     process.start()
     process.join()
+def script(method, work):
+    import subprocess, tempfile
+    with tempfile.NamedTemporaryFile("w", suffix=".py") as file:
+        print("import latchkey, multiprocessing, sys", file=file)
+        print("def work():", file=file)
+        print(f"    latchkey.Client({API!r}, owner=sys.argv[2]).view(sys.argv[1]).ready({LONG}); {{work}}", file=file)
+        print("if __name__ == '__main__':", file=file)
+        print(f"    multiprocessing.get_context({{method!r}}).Process(target=work).start()", file=file, flush=True)
+        path = os.pathsep.join([os.getcwd(), *sys.path])
+        subprocess.run([sys.executable, file.name, *sys.argv[1:]], env={{**os.environ, "PYTHONPATH": path}})
 def framework(number, resend):
     stopping = threading.Event()
     signal.signal(number, lambda *_: stopping.set())
@@ -64,6 +74,7 @@ def terminate(number):
             "caught exit": "start()\ntry: sys.exit(1)\nexcept SystemExit: pass",
             "caught error": "start()\ntry: raise ValueError\nexcept ValueError: client.close()",
             "worker": "start(); worker('fork', start)",
+            "spawned worker": "script('spawn', 'sys.exit(0)')",
             "late thread": "def late(): threading.main_thread().join(); start()\n"
             "worker('fork', lambda: threading.Thread(target=late).start())",
             "recycled": "celery(155)",
@@ -89,6 +100,8 @@ def terminate(number):
             "immediate exit": "start(); os._exit(0)",
             "Celery worker": "celery(1)",
             "worker": "worker('fork', lambda: start() and 1 / 0)",
+            "spawned worker": "script('spawn', '1 / 0')",
+            "worker of a fork server": "script('forkserver', 'sys.exit(1)')",
         }
         self.run_all(programs)
 
