@@ -54,7 +54,7 @@ import java.util.stream.Stream;
  *   <li>SessionExpiry: no session expires before its timeout
  *   <li>LeaseDeadline: no client's deadline is later than the earliest time at which any leader may expire its session
  *   <li>SessionsEnd: a leader that can propose expires an idle session soon after its timeout
- *   <li>DataLimit: data is rejected only at the limit and never exceeds its ceiling; sessions may use the reserve
+ *   <li>DataLimit: data is rejected only at the limit and never exceeds its ceiling; sessions and locks may use the reserve
  *   <li>Releases: a view has exactly the values published to it at its position, in order, and finally the last
  *   <li>DeliveryStatus: no server reports values as applied before the application has read them
  *   <li>Deadlocks: the servers end every deadlock with a victim, and fail only waits that allow it and were in a cycle

@@ -91,7 +91,7 @@ final class ClientHistory {
         sawOutOfSession(txn.txn());
         checkClose(txn.txn());
         if (txn.txn() instanceof Txn.Failed failed && failed.why() == ErrorCode.QUOTA_EXCEEDED) {
-            dataLimit.onRejected(submission.request(), tree);
+            dataLimit.onRejected(submission, txn.timeMs(), tree);
             expectedResults.put(p.zxid(), Results.failed(failed.why()));
         } else {
             dataLimit.onAccepted(txn.txn(), tree);
