@@ -7,6 +7,8 @@ import io.latchkey.server.config.effect.ChangeEffects;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.security.account.SessionBinding;
+import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.runtime.WriteClassifier;
 import io.latchkey.zab.runtime.WritePriority;
 import io.latchkey.zab.tree.DataTree;
@@ -52,6 +54,15 @@ public record WritePriorities(PendingStores stores) implements WriteClassifier {
             case WITHDRAWAL -> WritePriority.CLEANUP;
         };
         return ofEffects.compareTo(ofOperations) > 0 ? ofEffects : ofOperations;
+    }
+
+    /** The server submits the requests of an HTTP lease as its own, so only the session's binding reveals the client. */
+    @Override
+    public String credentialOf(Submission submission, DataTree before) {
+        ZNode binding = before.node(SessionBinding.path(submission.sessionId()));
+        return binding == null
+                ? RequestAttribution.of(submission.caller()).principal()
+                : Long.toHexString(binding.contentHash());
     }
 
     private WritePriority priority(Request request, DataTree before, DataTree after) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.MinHoldRequest;
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
@@ -22,6 +23,7 @@ import io.latchkey.zab.tree.Submission;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,14 +97,47 @@ class WritePrioritiesTest {
     }
 
     @Test
+    void generated_scopes_of_one_credential_leave_room_for_the_idle_scope_of_another() {
+        String binding = ReservedPath.SESSION_BINDING_PREFIX + "0000000000000007";
+        submit(create(binding, CreateMode.EPHEMERAL, 10));
+        assertThat(flood(i -> lockInNewScope("/locks/scope" + i))).isPositive();
+
+        submit(new Request.SetData(binding, "another".getBytes(StandardCharsets.UTF_8), Request.ANY_VERSION));
+        assertThat(submit(lockInNewScope("/locks/idle-for-a-while"))).isTrue();
+    }
+
+    @Test
+    void locks_that_leak_in_many_scopes_leave_room_for_writes_across_leaders() {
+        List<String> queues =
+                IntStream.range(0, 8).mapToObj(i -> "/locks/tenant" + i + "/a").toList();
+        max *= 10;
+        for (String queue : queues) {
+            submit(create(ZPath.parent(queue), CreateMode.PERSISTENT, 0));
+            submit(create(queue, CreateMode.PERSISTENT, 0));
+        }
+        floodLocks(queues.getFirst());
+        for (int leader = 0; leader < 2; leader++) {
+            limit = newLeader();
+            queues.forEach(this::floodLocks);
+            assertThat(submit(create("/b/", CreateMode.PERSISTENT_SEQUENTIAL, 100)))
+                    .isTrue();
+            assertThat(submit(create("/locks/pay/a/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))
+                    .isTrue();
+        }
+    }
+
+    private static Request lockInNewScope(String scope) {
+        return new Request.Multi(List.of(
+                create(scope, CreateMode.CONTAINER, 0),
+                create(scope + "/lock", CreateMode.CONTAINER, 0),
+                create(scope + "/lock/entry", CreateMode.EPHEMERAL, 100)));
+    }
+
+    @Test
     void consumer_that_frees_what_it_adds_is_never_rejected() {
         for (int i = 0; i < 100; i++) {
             String scope = "/locks/scope" + i;
-            assertThat(submit(new Request.Multi(List.of(
-                            create(scope, CreateMode.CONTAINER, 0),
-                            create(scope + "/lock", CreateMode.CONTAINER, 0),
-                            create(scope + "/lock/entry", CreateMode.EPHEMERAL, 100)))))
-                    .isTrue();
+            assertThat(submit(lockInNewScope(scope))).isTrue();
             for (String path : List.of(scope + "/lock/entry", scope + "/lock", scope)) {
                 submit(new Request.Delete(path, Request.ANY_VERSION));
             }

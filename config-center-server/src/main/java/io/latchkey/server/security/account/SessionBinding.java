@@ -60,7 +60,7 @@ public record SessionBinding(
         credentials = List.copyOf(credentials);
     }
 
-    private static String path(long sessionId) {
+    public static String path(long sessionId) {
         return ReservedPath.SESSION_BINDING_PREFIX + HexFormat.of().toHexDigits(sessionId);
     }
 

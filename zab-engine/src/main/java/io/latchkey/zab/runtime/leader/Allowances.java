@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * a small leak from a large application that behaves. The maps are bounded by the znodes of the tree. Not thread-safe.
  */
 final class Allowances {
-    /** Generated names would otherwise get any number of allowances. With two, one flood leaves room for the others. */
+    /** Generated names would otherwise get any number of allowances. With two, one flood leaves room for anonymous neighbors. */
     private static final int ALLOWANCES_OF_ALL_NEW = 2;
 
     /** Counted separately, so that an application's data does not stop its locks or its rollbacks. */
@@ -31,11 +31,12 @@ final class Allowances {
 
     /**
      * @param owner the path of a namespace, scope or top-level znode, or the hash of a credential
-     * @param isNew whether the owner was created after the cluster became full
+     * @param creator the credential that created the owner after the cluster became full, or null if it is older
      */
-    private record Consumer(Use use, String owner, boolean isNew) {
-        static Consumer allNew(Use use) {
-            return new Consumer(use, "", false);
+    private record Consumer(Use use, String owner, @Nullable String creator) {
+        /** By creator, because an idle scope is deleted, and must be able to return during another team's flood. */
+        Consumer allNew() {
+            return new Consumer(use, "", creator);
         }
     }
 
@@ -43,13 +44,21 @@ final class Allowances {
     static final class Growth {
         private final Map<Consumer, Long> bytes = new HashMap<>();
         private final Map<String, Consumer> createdContainers = new HashMap<>();
+        private final Set<String> createdOwners = new HashSet<>();
         private final Set<String> deleted = new HashSet<>();
+        private final String credential;
+        private final boolean correction;
+
+        private Growth(String credential, boolean correction) {
+            this.credential = credential;
+            this.correction = correction;
+        }
 
         private void add(@Nullable Consumer consumer, long more) {
             if (consumer != null) {
                 bytes.merge(consumer, more, Long::sum);
-                if (consumer.isNew()) {
-                    bytes.merge(Consumer.allNew(consumer.use()), more, Long::sum);
+                if (consumer.creator() != null) {
+                    bytes.merge(consumer.allNew(), more, Long::sum);
                 }
             }
         }
@@ -60,6 +69,9 @@ final class Allowances {
 
     /** A container counts for the lock entry that it was created with, which its own path does not reveal. */
     private final Map<String, Consumer> containers = new HashMap<>();
+
+    /** By the path of an owner; see {@link Consumer#creator}. */
+    private final Map<String, String> creators = new HashMap<>();
 
     Allowances(long fullSinceZxid) {
         this.fullSinceZxid = fullSinceZxid;
@@ -81,10 +93,12 @@ final class Allowances {
         });
         growth.deleted.forEach(containers::remove);
         containers.putAll(growth.createdContainers);
+        growth.deleted.forEach(creators::remove);
+        growth.createdOwners.forEach(owner -> creators.put(owner, growth.credential));
     }
 
-    Growth growthOf(DataTree before, DataTree.Applied applied, boolean correction) {
-        Growth growth = new Growth();
+    Growth growthOf(DataTree before, DataTree.Applied applied, String credential, boolean correction) {
+        Growth growth = new Growth(credential, correction);
         Set<String> seen = new HashSet<>();
         Consumer entry = null;
         for (Change change : applied.changes().reversed()) { // An entry is created after its containers.
@@ -95,13 +109,15 @@ final class Allowances {
             ZNode was = before.node(path);
             ZNode now = applied.tree().node(path);
             if (was != null) {
-                growth.add(consumerOf(before, path, was, correction), -memoryBytes(path, was));
+                growth.add(consumerOf(before, path, was, growth), -memoryBytes(path, was));
             }
             if (now == null) {
                 growth.deleted.add(path);
                 continue;
+            } else if (was == null && ZPath.depth(path) <= 2) {
+                growth.createdOwners.add(path);
             }
-            Consumer consumer = consumerOf(applied.tree(), path, now, correction);
+            Consumer consumer = consumerOf(applied.tree(), path, now, growth);
             if (now.kind() == NodeKind.EPHEMERAL) {
                 entry = consumer;
             } else if (now.kind() == NodeKind.CONTAINER && was == null && entry != null) {
@@ -118,26 +134,27 @@ final class Allowances {
     }
 
     /** Returns null for the server's own records, which their retention bounds. */
-    private @Nullable Consumer consumerOf(DataTree tree, String path, ZNode node, boolean correction) {
+    private @Nullable Consumer consumerOf(DataTree tree, String path, ZNode node, Growth growth) {
         String namespace = DataTree.namespaceOf(path);
         if (containers.containsKey(path)) {
             return containers.get(path);
         } else if (namespace != null) {
-            return consumer(tree, correction ? Use.CORRECTIONS : Use.DATA, "/config/" + namespace);
+            return consumer(tree, growth.correction ? Use.CORRECTIONS : Use.DATA, "/config/" + namespace, growth);
         } else if (path.startsWith("/latchkey/")) {
             // The sessions of one credential store identical bindings.
             return node.kind() == NodeKind.EPHEMERAL
-                    ? new Consumer(Use.LOCKS, Long.toHexString(node.contentHash()), false)
+                    ? new Consumer(Use.LOCKS, Long.toHexString(node.contentHash()), null)
                     : null;
         }
         Use use =
                 node.kind() == NodeKind.PERSISTENT ? Use.DATA : LockDelay.ms(path) > 0 ? Use.MINIMUM_HOLDS : Use.LOCKS;
-        return consumer(tree, use, ownerOf(path, node));
+        return consumer(tree, use, ownerOf(path, node), growth);
     }
 
-    private Consumer consumer(DataTree tree, Use use, String owner) {
+    private Consumer consumer(DataTree tree, Use use, String owner, Growth growth) {
         ZNode node = tree.node(owner);
-        return new Consumer(use, owner, node == null || node.czxid() > fullSinceZxid);
+        boolean isNew = node == null || node.czxid() > fullSinceZxid;
+        return new Consumer(use, owner, isNew ? creators.getOrDefault(owner, growth.credential) : null);
     }
 
     /** Returns the scope, such as {@code /locks/prod}, or otherwise the top-level znode. */

@@ -23,6 +23,9 @@ public final class DataLimit {
     /** What locks, and separately cleanup, may use when a smaller heap has left the data above their ceiling. */
     private static final int GUARANTEED_PERCENT = 5;
 
+    /** Locks that use more than this may be the flood, so they must leave room below the ceiling of writes. */
+    private static final int MANY_LOCKS_PERCENT = 10;
+
     private final LongSupplier bytesMax;
     private final WriteClassifier classifier;
 
@@ -54,11 +57,12 @@ public final class DataLimit {
         } else if (allowances == null) {
             allowances = new Allowances(before.zxid());
         }
+        String credential = classifier.credentialOf(submission, before);
         long growth = after.memoryBytes() - before.memoryBytes();
         long persistentGrowth = growth - (after.sessionScopedBytes() - before.sessionScopedBytes());
         if (growth <= 0 || after.memoryBytes() <= max || mustSucceed(submission.request())) {
             overdraftBytes = Math.clamp(overdraftBytes + persistentGrowth, 0, overdraftBytes);
-            allowances.add(allowances.growthOf(before, applied, false));
+            allowances.add(allowances.growthOf(before, applied, credential, false));
             return true;
         }
         WritePriority priority = classifier.classify(submission, before, applied);
@@ -71,8 +75,14 @@ public final class DataLimit {
         if (room < 0 && !guaranteed) {
             return false;
         }
-        long allowance = Math.min(ALLOWANCE_PERCENT * percent, guaranteed ? Long.MAX_VALUE : room / ROOM_PARTS);
-        Allowances.Growth added = allowances.growthOf(before, applied, priority == WritePriority.CORRECTION);
+        long writeCeiling = WritePriority.DATA.ceiling * percent;
+        boolean mayStopWrites = priority == WritePriority.LOCK
+                && after.sessionScopedBytes() > MANY_LOCKS_PERCENT * percent
+                && before.memoryBytes() <= writeCeiling;
+        long sharedRoom = mayStopWrites ? writeCeiling - after.memoryBytes() : room;
+        long allowance = Math.min(ALLOWANCE_PERCENT * percent, guaranteed ? Long.MAX_VALUE : sharedRoom / ROOM_PARTS);
+        Allowances.Growth added =
+                allowances.growthOf(before, applied, credential, priority == WritePriority.CORRECTION);
         if (priority != WritePriority.CLEANUP && !allowances.covers(added, allowance)) {
             return false;
         }
