@@ -62,7 +62,9 @@ final class DataLimitChecks {
         boolean sharesWithWrites = after.sessionScopedBytes() > 10 * percent && tree.memoryBytes() <= 110 * percent;
         long room = (sharesWithWrites ? 110 : 125) * percent - after.memoryBytes();
         long allowance = Math.min(2 * percent, room / 4);
-        long added = bytesWrittenWhileFull(after, queue.substring(0, queue.indexOf('/', 1)));
+        String consumer = queue.substring(0, queue.indexOf('/', 1));
+        boolean sharesWithAllNew = after.node(consumer).stat().czxid() > notFullZxid;
+        long added = bytesWrittenWhileFull(after, sharesWithAllNew ? "/" : consumer);
         verdict.that(
                 added > allowance,
                 CHECKER,
@@ -75,7 +77,7 @@ final class DataLimitChecks {
         boolean written = node.stat().mzxid() > notFullZxid || node.stat().aversion() > 0;
         long bytes = written ? DataTree.memoryBytes(path.length(), ZPath.name(path), node) : 0;
         for (String child : node.childNames()) {
-            bytes += bytesWrittenWhileFull(tree, path + "/" + child);
+            bytes += bytesWrittenWhileFull(tree, (path.equals("/") ? "" : path) + "/" + child);
         }
         return bytes;
     }
