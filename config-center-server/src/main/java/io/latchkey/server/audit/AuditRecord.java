@@ -1,7 +1,7 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.config.release.Approval;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Approval;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestOrigin;
 import io.latchkey.server.security.authz.Resource;

@@ -2,10 +2,10 @@ package io.latchkey.server.audit;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.history.ReleaseRule;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.OidcAccounts;

@@ -7,7 +7,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyedMessage;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.config.write.Authority;
 import io.latchkey.server.config.write.ConfigWrite;

@@ -1,12 +1,8 @@
 package io.latchkey.server.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param base the release that they follow
  */
 record ReleasedKeys(ZNode base, Set<String> names) {
-    private static final JsonFactory JSON = new JsonFactory();
-
     /** Returns the znode of the latest release, or null if there is none. */
     static @Nullable ZNode newest(DataTree tree, String namespace) {
         ZNode releases = releases(tree, namespace);
@@ -48,31 +42,14 @@ record ReleasedKeys(ZNode base, Set<String> names) {
             if (release != null && isBase.test(release)) {
                 return new ReleasedKeys(release, names);
             }
-            int listed = release == null || release.data() == null ? -1 : addKeys(release.data(), names);
-            if (listed < 0) {
+            byte[] data = release == null ? null : release.data();
+            Release decoded = data == null ? null : Release.decode(data);
+            if (decoded == null || decoded.unnamed() > 0) {
                 return null;
             }
-            left -= listed;
+            decoded.items().forEach(item -> names.add(item.key()));
+            left -= decoded.items().size();
         }
         return null;
-    }
-
-    /** Returns the number of keys of a stored release, or -1 if it is too large to name them all. */
-    private static int addKeys(byte[] release, Set<String> names) {
-        int listed = 0;
-        try (JsonParser json = JSON.createParser(release)) {
-            while (json.nextToken() != null) {
-                String field = json.currentToken().isScalarValue() ? json.currentName() : null;
-                if ("unnamed".equals(field)) {
-                    return -1;
-                } else if ("key".equals(field)) {
-                    names.add(json.getText());
-                    listed++;
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read a release", e);
-        }
-        return listed;
     }
 }

@@ -2,8 +2,8 @@ package io.latchkey.server.delivery;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.Revision;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.api.rollout.RolloutState;
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.api.rollout.EnumNames;
 import io.latchkey.server.api.rollout.RolloutState;
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -9,7 +10,6 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyConflict;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.DraftApprovals;
-import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;

@@ -2,15 +2,15 @@ package io.latchkey.server.webhook;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.api.webhook.WebhookPayload;
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.history.ReleaseRule;
-import io.latchkey.server.config.release.Approval;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.delivery.GrayEvent;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.delivery.GrayReleaseStore;

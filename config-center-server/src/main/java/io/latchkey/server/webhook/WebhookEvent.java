@@ -2,7 +2,7 @@ package io.latchkey.server.webhook;
 
 import io.latchkey.server.api.MessageType;
 import io.latchkey.server.api.webhook.WebhookPayload;
-import io.latchkey.server.config.release.Approval;
+import io.latchkey.server.config.Approval;
 import io.vertx.core.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.history.RevisionRule;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.ProtectedKeys;
 import io.latchkey.zab.tree.Acl;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.api.webhook.WebhookPayload;
-import io.latchkey.server.config.release.Approval;
+import io.latchkey.server.config.Approval;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.latchkey.server.config.draft;
 
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.KeyedMessage;
-import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Action;

@@ -1,9 +1,9 @@
 package io.latchkey.server.config.draft;
 
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingChange.Step;
 import io.latchkey.server.config.effect.PendingStore;
-import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.DataTree;

@@ -1,19 +1,19 @@
 package io.latchkey.server.config.history;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.ChangeEffects;
 import io.latchkey.server.config.effect.Effect;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.namespace.NamespacePolicyRule;
-import io.latchkey.server.config.release.Approval;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseMetadata;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.security.authz.RequestAttribution;

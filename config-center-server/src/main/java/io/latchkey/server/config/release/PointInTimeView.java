@@ -9,6 +9,7 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyedMessage;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.Revision;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;

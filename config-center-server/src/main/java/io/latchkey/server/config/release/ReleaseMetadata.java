@@ -1,5 +1,6 @@
 package io.latchkey.server.config.release;
 
+import io.latchkey.server.config.Release;
 import io.latchkey.server.security.authz.RequestMetadata;
 import io.latchkey.zab.tree.Caller;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.release;
 
+import io.latchkey.server.config.Release;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;

@@ -1,7 +1,7 @@
 package io.latchkey.server.config.write;
 
+import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.format.CheckLevel;
-import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestOrigin;
 import io.latchkey.zab.tree.Submission.Note;

@@ -17,7 +17,7 @@ import io.latchkey.server.audit.TokenNames;
 import io.latchkey.server.common.Cursor;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.GrayHistory;
 import io.latchkey.server.http.config.GrayHistoryJson;

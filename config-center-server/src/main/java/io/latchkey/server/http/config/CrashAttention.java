@@ -1,7 +1,7 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.api.delivery.CrashedRelease;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.ReleaseCrash;
 import io.latchkey.server.http.support.AuthenticatedCaller;

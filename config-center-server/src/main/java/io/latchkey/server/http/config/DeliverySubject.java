@@ -3,7 +3,7 @@ package io.latchkey.server.http.config;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayRelease;

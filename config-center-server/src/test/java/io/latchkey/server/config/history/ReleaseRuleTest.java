@@ -3,7 +3,7 @@ package io.latchkey.server.config.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.release.Release;
+import io.latchkey.server.config.Release;
 import io.latchkey.server.config.release.ReleaseMetadata;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.zab.tree.Acl;

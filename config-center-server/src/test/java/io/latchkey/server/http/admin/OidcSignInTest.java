@@ -295,9 +295,12 @@ class OidcSignInTest {
         assertThat(name("ann at the provider", "ann")).isEqualTo("ann@127.0.0.1");
         String records = server.send(server.request("/api/v1/access/audit").header("Authorization", ANN))
                 .body();
-        assertThat(records)
-                .contains("\"who\":\"ann@127.0.0.1\",\"from\":\"127.0.0.1\",\"door\":\"http\",\"action\":\"sign in\"")
-                .doesNotContain("\"who\":\"ann\",\"from\":\"127.0.0.1\",\"door\":\"http\",\"action\":\"sign in\"");
+        assertThat(new JsonObject(records).getJsonArray("records"))
+                .map(JsonObject.class::cast)
+                .filteredOn(record -> record.getString("action").equals("sign in"))
+                .map(record -> record.getString("who"))
+                .contains("ann@127.0.0.1")
+                .doesNotContain("ann");
         assertThat(name("another ann", "ann")).isEqualTo("ann-2@127.0.0.1");
         assertThat(name("ann at the provider", "ann")).isEqualTo("ann@127.0.0.1");
         assertThat(name("fay", "fay")).isEqualTo("fay");

@@ -20,7 +20,7 @@ class RecordCodecsTest {
             config.description.DescriptionStore
             config.draft.Draft config.draft.DraftStore config.draft.DraftVersions
             config.validation.FormatSettings config.JsonHeaderCodec
-            config.NamespaceSettings config.release.Release config.Revision config.write.KeyClaims
+            config.NamespaceSettings config.Release config.Revision config.write.KeyClaims
             delivery.GrayEvent delivery.GrayReleaseStore
             lock.ForcedRelease
             rollout.RolloutStore

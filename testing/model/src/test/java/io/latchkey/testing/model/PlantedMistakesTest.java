@@ -68,7 +68,7 @@ class PlantedMistakesTest {
                         "a rollout from drafts forgets its approvers",
                         "rollout/DraftRollout",
                         "DraftApprovals.of(config.tree(), drafts)",
-                        "io.latchkey.server.config.release.Approval.NONE"),
+                        "io.latchkey.server.config.Approval.NONE"),
                 mistake(
                         "a schedule is published as the server",
                         "rollout/Rollout",

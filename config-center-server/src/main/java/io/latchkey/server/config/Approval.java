@@ -1,4 +1,4 @@
-package io.latchkey.server.config.release;
+package io.latchkey.server.config;
 
 import io.latchkey.server.api.config.ApprovalNames;
 import io.latchkey.server.security.authz.Identity;

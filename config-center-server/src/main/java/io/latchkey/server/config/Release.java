@@ -1,10 +1,7 @@
-package io.latchkey.server.config.release;
+package io.latchkey.server.config;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.KeyChange;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -18,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * All changes that one transaction made to a namespace.
  *
  * @param number the sequence number within the namespace, starting at 1
- * @param author as in {@link io.latchkey.server.config.Revision}
+ * @param author as in {@link Revision}
  * @param timeMs the leader's clock, in epoch milliseconds
  * @param restores for a {@link ReleaseType#ROLLBACK}, the release that it undid or returned to; otherwise 0
  * @param items one item per changed key
@@ -143,7 +140,7 @@ public record Release(
     }
 
     /** @throws IllegalArgumentException if the release has a newer format */
-    static Release decode(byte[] data) {
+    public static Release decode(byte[] data) {
         JsonObject json = new JsonObject(Buffer.buffer(data));
         int format = json.getInteger("v", 0);
         if (format != FORMAT) {
