@@ -5,9 +5,11 @@ import io.latchkey.server.delivery.SubscriberPresence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the applications that are running steadily, before a rollout's first step. If a young process may be a short job
@@ -24,6 +26,9 @@ final class Census {
     private long deadlineMs = Long.MAX_VALUE;
 
     private boolean undecided;
+
+    /** The applications that have had a running process in every update, or null before the first. */
+    private @Nullable Set<String> uninterrupted;
 
     private record Presence(long process, boolean connected) {}
 
@@ -54,6 +59,9 @@ final class Census {
         stored.required().forEach(name -> treatments.put(name, Treatment.REQUIRED));
         boolean noneRequired = treatments.isEmpty();
         populations.keySet().removeAll(Set.copyOf(plan.exclude()));
+        Set<String> present = new HashSet<>(uninterrupted == null ? populations.keySet() : uninterrupted);
+        present.removeIf(name -> populations.getOrDefault(name, new Population()).running == 0);
+        uninterrupted = present;
         populations.forEach((name, each) -> {
             if (each.isSteady(steadyMs)) {
                 treatments.put(name, Treatment.REQUIRED);
@@ -64,7 +72,9 @@ final class Census {
         }
         populations.forEach((name, each) -> {
             if (!each.mayBecomeSteady() || round.nowMs() >= deadlineMs) {
-                treatments.putIfAbsent(name, each.isCrashing() ? Treatment.CRASHING : Treatment.OPTIONAL);
+                // A pool of short-lived workers is always running, unlike a job.
+                Treatment healthy = present.contains(name) ? Treatment.REQUIRED : Treatment.OPTIONAL;
+                treatments.putIfAbsent(name, each.isCrashing() ? Treatment.CRASHING : healthy);
             }
         });
         undecided = !treatments.keySet().containsAll(populations.keySet());

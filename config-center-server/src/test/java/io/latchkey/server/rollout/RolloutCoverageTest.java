@@ -242,6 +242,15 @@ class RolloutCoverageTest {
         assertOutcome(RolloutState.COMPLETED, true);
     }
 
+    @Test
+    void pool_of_short_lived_workers_is_required_beside_a_steady_application() {
+        service(2);
+        shop.repeat("tasks", 6_000, 18_000, each -> each.stop(true));
+        shop.run(240_000);
+        shop.start("1,all");
+        assertOutcome(RolloutState.PAUSED, false);
+    }
+
     /** Servers of both releases read and write the record during a rolling upgrade. */
     @ParameterizedTest
     @CsvSource({
