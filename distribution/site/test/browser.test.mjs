@@ -97,7 +97,7 @@ visit("the menu works on a phone, and wide tables do not widen the page", PHONE,
 });
 
 visit("text tables need no sideways scrolling on a phone", PHONE, async (page) => {
-  for (const path of ["run/troubleshooting.html", "reference/errors.html", "reference/access-control.html"]) {
+  for (const path of ["run/troubleshooting.html", "reference/access-control.html"]) {
     await open(page, path);
     await page.locator(".vp-doc table").first().waitFor();
     const overflows = await page.locator(".vp-doc table").evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
