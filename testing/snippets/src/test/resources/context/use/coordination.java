@@ -1,6 +1,5 @@
 abstract class Context {
     LockClient client;
-    Executor executor;
 
     abstract void runNextJob();
 

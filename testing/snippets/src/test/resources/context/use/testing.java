@@ -21,10 +21,10 @@ abstract class Context {
     static Awaitility await() {
         return null;
     }
+}
 
-    record NightlyJob(Future<Boolean> stopped) {
-        static NightlyJob start(DLock lock) {
-            return null;
-        }
+record NightlyJob(Future<Boolean> stopped) {
+    static NightlyJob start(DLock lock) {
+        return null;
     }
 }

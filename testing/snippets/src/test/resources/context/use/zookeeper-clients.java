@@ -1,6 +1,4 @@
 import org.apache.curator.framework.*;
-import org.apache.curator.framework.recipes.locks.*;
-import org.apache.curator.retry.*;
 import org.apache.curator.x.discovery.*;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
