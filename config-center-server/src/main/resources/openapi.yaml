@@ -104,7 +104,7 @@ paths:
       x-permission: administer NS/
       summary: Delete an empty namespace
       description: >-
-        Empty folders are deleted too, and the namespace's rollouts and scheduled releases end. The history of deleted
+        Empty prefixes are deleted too, and the namespace's rollouts and scheduled releases end. The history of deleted
         keys is retained.
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -482,7 +482,7 @@ paths:
       x-permission: write NS/KEY
       summary: Set a value
       description: >-
-        The body is the raw value, at most 1,000,000 bytes. The namespace and missing folders are created
+        The body is the raw value, at most 1,000,000 bytes. The namespace and missing prefixes are created
         automatically.
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -612,7 +612,7 @@ paths:
       tags: [configuration]
       operationId: getValue
       x-permission: read NS/KEY
-      summary: Same as getKey, with the key as a query parameter
+      summary: Same as `GET keys/{key}`, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -628,7 +628,7 @@ paths:
       tags: [configuration]
       operationId: putValue
       x-permission: write NS/KEY
-      summary: Same as putKey, with the key as a query parameter
+      summary: Same as `PUT keys/{key}`, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -654,7 +654,7 @@ paths:
       tags: [configuration]
       operationId: deleteValue
       x-permission: write NS/KEY
-      summary: Same as deleteKey, with the key as a query parameter
+      summary: Same as `DELETE keys/{key}`, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -669,7 +669,7 @@ paths:
       tags: [configuration]
       operationId: getHistoryOfValue
       x-permission: read NS/KEY
-      summary: Same as getHistory, with the key as a query parameter
+      summary: Same as `GET history/{key}`, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -683,7 +683,7 @@ paths:
       tags: [configuration]
       operationId: rollbackValue
       x-permission: write NS/KEY
-      summary: Same as rollbackKey, with the key as a query parameter
+      summary: Same as `POST rollback/{key}`, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -1237,7 +1237,7 @@ paths:
       operationId: repeatRolloutStep
       x-permission: write NS/KEY
       summary: Start the paused step of a rollout again
-      description: Unlike a resume, this accepts nothing
+      description: Unlike a resume, it still requires evidence from the instances that caused the pause
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/RolloutNumber"
@@ -2512,7 +2512,7 @@ paths:
       summary: Show what uses the memory of this server
       responses:
         "200":
-          description: The memory usage, in bytes. Lists contain the 100 largest entries that the caller may see.
+          description: The memory usage, in bytes. Lists contain the 100 largest entries that the caller may see
           content:
             application/json:
               schema:
@@ -3031,7 +3031,7 @@ paths:
       tags: [locks]
       operationId: acquireLockByQuery
       x-permission: lock NAME
-      summary: Same as acquireLock, with the name as a query parameter
+      summary: Same as `acquire/{lock}`, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
         - $ref: "#/components/parameters/ManagedLease"
@@ -3048,7 +3048,7 @@ paths:
       tags: [locks]
       operationId: releaseLockByQuery
       x-permission: authenticated
-      summary: Same as releaseLock, with the name as a query parameter
+      summary: Same as `release/{lock}`, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -3066,7 +3066,7 @@ paths:
       x-permission: "lock election:NAME"
       summary: Campaign for leadership, optionally waiting to be elected
       description: >-
-        Works like acquireLock on the election's queue. The holder is the leader, and the fencing token is its epoch.
+        Works like acquiring a lock. The holder is the leader, and the fencing token is its epoch.
       parameters:
         - $ref: "#/components/parameters/Election"
         - $ref: "#/components/parameters/ManagedLease"
@@ -3084,7 +3084,7 @@ paths:
       operationId: resign
       x-permission: authenticated
       summary: Resign leadership or leave the election
-      description: Works like releaseLock.
+      description: Works like releasing a lock.
       parameters:
         - $ref: "#/components/parameters/Election"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -3100,7 +3100,7 @@ paths:
       tags: [locks]
       operationId: campaignByQuery
       x-permission: "lock election:NAME"
-      summary: Same as campaign, with the name as a query parameter
+      summary: Same as `campaign/{election}`, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
         - $ref: "#/components/parameters/ManagedLease"
@@ -3117,7 +3117,7 @@ paths:
       tags: [locks]
       operationId: resignByQuery
       x-permission: authenticated
-      summary: Same as resign, with the name as a query parameter
+      summary: Same as `resign/{election}`, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -3195,7 +3195,7 @@ paths:
       security: [{adminKey: []}, {}]
       responses:
         "204":
-          description: Discarded
+          description: Deleted
           headers:
             Latchkey-Ended-Rollouts: {$ref: "#/components/headers/EndedRollouts"}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
@@ -4600,7 +4600,7 @@ components:
       additionalProperties: false
       properties:
         author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
-        comment: {type: string, maxLength: 2000, description: Comment to record for the action}
+        comment: {type: string, maxLength: 2000, description: Comment to record for the change}
         version: {$ref: "#/components/schemas/SeenVersion"}
     RolloutEvent:
       type: object
@@ -5087,7 +5087,7 @@ components:
         releaseDays: {type: integer, minimum: 0, maximum: 36500, description: Number of days to retain a release. 0 means unlimited}
         revisions: {type: integer, minimum: 0, maximum: 10000, description: Number of versions to retain per key. 0 means 100}
         revisionDays: {type: integer, minimum: 0, maximum: 36500, description: Number of days to retain a version after it is superseded. 0 means unlimited}
-        nodes: {type: integer, minimum: 0, description: Maximum number of keys and folders. 0 means unlimited}
+        nodes: {type: integer, minimum: 0, description: Maximum number of keys and prefixes. 0 means unlimited}
         bytes: {type: integer, minimum: 0, description: "Maximum total size of the values in bytes. 0 means half of the cluster's data limit, including history"}
         auditReads: {type: boolean, description: Record reads in the audit log. Unchanged if omitted}
     Findings:
