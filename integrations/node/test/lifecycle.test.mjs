@@ -1,6 +1,6 @@
 // Tests how the exit of a process is reported.
 import assert from "node:assert/strict";
-import { api, grayReports, LONG, runInstance, scenario, startGray } from "./support.mjs";
+import { api, grayReports, runInstance, scenario, startGray } from "./support.mjs";
 
 scenario("a termination signal is a clean exit, also if a framework handles it", async ({ name, publish }) => {
   await publish("key", "1");
