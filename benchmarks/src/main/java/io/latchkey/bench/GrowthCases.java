@@ -13,6 +13,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -493,12 +494,19 @@ final class GrowthCases {
                         List.of(
                                 launcher.java().toString(),
                                 "-cp",
-                                launcher.classPath(),
+                                withoutApollo(launcher.classPath()),
                                 "-Dlatchkey.servers=" + f.cluster.address(),
                                 script(f, "Application.java"));
                 });
         command.addAll(List.of(task, f.namespace));
         return f.application(command);
+    }
+
+    /** Apollo's client would register itself with Spring Boot. */
+    private static String withoutApollo(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator, -1))
+                .filter(entry -> !entry.contains("apollo-"))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static String script(GrowthFixture f, String name) throws IOException {

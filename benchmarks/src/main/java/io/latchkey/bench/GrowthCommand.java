@@ -30,7 +30,7 @@ final class GrowthCommand extends MeasuringCommand {
     private static final int TOLERANCE = 3;
     private static final int RENEWAL_MS_MAX = 1_000;
     private static final int RENEWAL_INTERVAL_MS = 20;
-    private static final int RUNS_MIN = 2;
+    private static final int RUNS_MIN = 3;
 
     /** The servers to measure. */
     enum Cluster {
@@ -166,8 +166,10 @@ final class GrowthCommand extends MeasuringCommand {
         }
     }
 
-    /** Takes the lower median, so that the first run does not count even if there are only two. */
+    /** The first run is not timed, because it can include the start of a process and its initial load. */
     private static double medianMs(Operation operation, double seconds) throws Exception {
+        operation.reset();
+        operation.run();
         List<Long> nanos = new ArrayList<>();
         long end = System.nanoTime() + (long) (seconds * 1e9);
         while (nanos.size() < RUNS_MIN || System.nanoTime() < end) {
