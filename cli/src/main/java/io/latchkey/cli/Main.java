@@ -36,6 +36,8 @@ public final class Main {
             System.exit(System.out.checkError() ? StandardOutput.FAILED : ExitCode.OK);
         }
         disableAnsiForPipes();
+        // Otherwise picocli searches the jar for Groovy, which takes a twentieth of a short command.
+        System.setProperty("picocli.disable.closures", "true");
         ProcessContext context = new ProcessContext(
                 Map.copyOf(System.getenv()),
                 userName(),
