@@ -69,7 +69,8 @@ public final class KeyIndex {
         return node == null ? List.of() : sort(node);
     }
 
-    private static int indexAfter(List<String> keys, String key) {
+    /** Returns the position of the first of the sorted keys that follows {@code key}. */
+    public static int indexAfter(List<String> keys, String key) {
         return indexOf(keys, key + '\0');
     }
 

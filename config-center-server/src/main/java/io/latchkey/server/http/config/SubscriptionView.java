@@ -152,12 +152,14 @@ final class SubscriptionView {
         String after = first ? "" : from.afterKey();
         ConfigTree config = new ConfigTree(tree);
         Map<String, KeyChange> gray = overlay.values(tree);
-        List<String> keys = Stream.concat(
-                        index.under(config, subscriber.namespace(), subscriber.prefix()).stream(),
-                        gray.keySet().stream().filter(key -> !config.has(new ConfigKey(subscriber.namespace(), key))))
-                .filter(key -> key.compareTo(after) > 0)
-                .sorted()
+        List<String> published = index.under(config, subscriber.namespace(), subscriber.prefix());
+        List<String> rest = published.subList(KeyIndex.indexAfter(published, after), published.size());
+        List<String> onlyGray = gray.keySet().stream()
+                .filter(key -> key.compareTo(after) > 0 && !config.has(new ConfigKey(subscriber.namespace(), key)))
                 .toList();
+        List<String> keys = onlyGray.isEmpty()
+                ? rest
+                : Stream.concat(rest.stream(), onlyGray.stream()).sorted().toList();
         List<KeyChange> page = new ArrayList<>();
         long bytes = 0;
         String last = "";
