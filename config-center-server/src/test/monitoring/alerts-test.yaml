@@ -250,7 +250,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemoryfull"
-              summary: "The data limit is reached, and writes that add data are rejected"
+              summary: "The data limit is reached, and applications can add little more data"
               description: "Free memory ('latchkey memory'), or increase the heap (-Xmx) with a rolling restart."
 
   - name: one namespace grows, another one does not

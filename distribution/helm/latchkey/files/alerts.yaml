@@ -256,7 +256,7 @@ groups:
         labels: {severity: critical}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymemoryfull
-          summary: The data limit is reached, and writes that add data are rejected
+          summary: The data limit is reached, and applications can add little more data
           description: Free memory ('latchkey memory'), or increase the heap (-Xmx) with a rolling restart.
       - alert: LatchkeyFileDescriptors
         expr: process_files_open_files / process_files_max_files > 0.7 and on (job, instance) latchkey_serving

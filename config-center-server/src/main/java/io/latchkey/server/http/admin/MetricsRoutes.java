@@ -107,7 +107,7 @@ public final class MetricsRoutes {
                         cluster.dataBytesMax(tree))
                 .gauge(
                         "latchkey_memory_full",
-                        "1 if writes that add data are rejected because the data limit is reached.",
+                        "1 if the data has reached its limit, so that consumers are rejected once they have used their allowance.",
                         cluster.status()
                                 .capacity()
                                 .isFull(tree, cluster.membership().of(tree)));
