@@ -55,9 +55,7 @@ function parseResponse(server, status, location, text) {
   }
   if (status === 204 || (status < 400 && content && typeof content === "object")) return content;
   if (!String(content?.type).startsWith(PROBLEM_TYPE)) throw proxyError(server, status);
-  // Older servers have no code for an unknown field.
-  const reason = content.reason ?? (String(content.detail).startsWith("unknown field") ? "unknown-field" : "");
-  const unsupported = status === 405 || reason === "unknown-field";
+  const unsupported = status === 405 || content.reason === "unknown-field";
   const message = `${server}: ${content.detail ?? `HTTP ${status}`}${unsupported ? UPGRADE_ADVICE : ""}`;
   const kind = content.type.slice(PROBLEM_TYPE.length);
   if (status >= 500 || status === 429) {

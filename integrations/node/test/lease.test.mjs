@@ -93,7 +93,7 @@ scenario("using invalidates a lease immediately, and releases its lock", async (
 });
 
 scenario("a server that is too old grants nothing", async ({ name, connect, proxy }) => {
-  const unknown = jsonResponse(400, { type: "urn:latchkey:problem:bad-request", detail: 'unknown field "minHoldMs"' });
+  const unknown = jsonResponse(400, { type: "urn:latchkey:problem:bad-request", reason: "unknown-field" });
   const client = connect(await proxy((request) => (request.includes('"minHoldMs"') ? unknown : undefined)));
   await assert.rejects(client.lock(name).acquire(), /upgrade the server/);
   await assert.rejects(client.election(name).campaign(), /upgrade the server/);

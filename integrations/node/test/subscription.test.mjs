@@ -36,7 +36,7 @@ scenario("a reload removes a key only if a server confirms its deletion", async 
 scenario("a view does not load from a server that is too old", async ({ name, connect, proxy }) => {
   for (const rejection of [
     jsonResponse(405, { type: "urn:latchkey:problem:method-not-allowed" }),
-    jsonResponse(400, { type: "urn:latchkey:problem:bad-request", detail: 'unknown field "held"' }),
+    jsonResponse(400, { type: "urn:latchkey:problem:bad-request", reason: "unknown-field" }),
   ]) {
     const url = await proxy((request) => (request.includes('"held"') ? rejection : undefined));
     await assert.rejects(connect(url).view(name).ready(LONG), /upgrade the server/);

@@ -310,9 +310,7 @@ def _parse(server: str, status: int, location: Optional[str], body: bytes) -> An
     if not isinstance(content, dict) or not str(content.get("type")).startswith(_PROBLEM_TYPE):
         raise _proxy_error(server, status)
     message, kind = f"{server}: {content.get('detail', f'HTTP {status}')}", content["type"][len(_PROBLEM_TYPE) :]
-    # Older servers have no code for an unknown field.
-    reason = content.get("reason", "unknown-field" if str(content.get("detail")).startswith("unknown field") else None)
-    if status == 405 or reason == "unknown-field":
+    if status == 405 or content.get("reason") == "unknown-field":
         message += "; the server is older than this client, so upgrade the server"
     if status >= 500 or status == 429:
         raise UnavailableError(message, status, kind if status in (429, 503) else "outcome-unknown")

@@ -82,7 +82,7 @@ class LeaseTest(Base):
                 self.assertIn("401", reasons.get(timeout=LONG))
 
     def test_a_server_that_is_too_old_grants_nothing(self):
-        error = json_response(400, {"type": "urn:latchkey:problem:bad-request", "detail": 'unknown field "minHoldMs"'})
+        error = json_response(400, {"type": "urn:latchkey:problem:bad-request", "reason": "unknown-field"})
         client = self.connect(self.proxy(lambda request: error if b'"minHoldMs"' in request else None).url)
         for acquire in (client.lock(self.name).acquire, client.election(self.name).campaign):
             self.assertRaisesRegex(latchkey.LatchkeyError, "upgrade the server", acquire)

@@ -35,7 +35,7 @@ class SubscriptionTest(Base):
     def test_a_view_does_not_load_from_a_server_that_is_too_old(self):
         for rejection in (
             json_response(405, {"type": "urn:latchkey:problem:method-not-allowed"}),
-            json_response(400, {"type": "urn:latchkey:problem:bad-request", "detail": 'unknown field "held"'}),
+            json_response(400, {"type": "urn:latchkey:problem:bad-request", "reason": "unknown-field"}),
         ):
             proxy = self.proxy(lambda request, response=rejection: response if b'"held"' in request else None)
             view = self.connect(proxy.url).view(self.name)
