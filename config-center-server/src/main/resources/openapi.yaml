@@ -612,7 +612,7 @@ paths:
       tags: [configuration]
       operationId: getValue
       x-permission: read NS/KEY
-      summary: Same as `GET keys/{key}`, with the key as a query parameter
+      summary: Same as `GET keys/{key}`, with `key` as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -628,7 +628,7 @@ paths:
       tags: [configuration]
       operationId: putValue
       x-permission: write NS/KEY
-      summary: Same as `PUT keys/{key}`, with the key as a query parameter
+      summary: Same as `PUT keys/{key}`, with `key` as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -654,7 +654,7 @@ paths:
       tags: [configuration]
       operationId: deleteValue
       x-permission: write NS/KEY
-      summary: Same as `DELETE keys/{key}`, with the key as a query parameter
+      summary: Same as `DELETE keys/{key}`, with `key` as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -669,7 +669,7 @@ paths:
       tags: [configuration]
       operationId: getHistoryOfValue
       x-permission: read NS/KEY
-      summary: Same as `GET history/{key}`, with the key as a query parameter
+      summary: Same as `GET history/{key}`, with `key` as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -683,7 +683,7 @@ paths:
       tags: [configuration]
       operationId: rollbackValue
       x-permission: write NS/KEY
-      summary: Same as `POST rollback/{key}`, with the key as a query parameter
+      summary: Same as `POST rollback/{key}`, with `key` as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/KeyInQuery"
@@ -3031,7 +3031,7 @@ paths:
       tags: [locks]
       operationId: acquireLockByQuery
       x-permission: lock NAME
-      summary: Same as `acquire/{lock}`, with the name as a query parameter
+      summary: Same as `acquire/{lock}`, with `lock` as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
         - $ref: "#/components/parameters/ManagedLease"
@@ -3048,7 +3048,7 @@ paths:
       tags: [locks]
       operationId: releaseLockByQuery
       x-permission: authenticated
-      summary: Same as `release/{lock}`, with the name as a query parameter
+      summary: Same as `release/{lock}`, with `lock` as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}
@@ -3100,7 +3100,7 @@ paths:
       tags: [locks]
       operationId: campaignByQuery
       x-permission: "lock election:NAME"
-      summary: Same as `campaign/{election}`, with the name as a query parameter
+      summary: Same as `campaign/{election}`, with `election` as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
         - $ref: "#/components/parameters/ManagedLease"
@@ -3117,7 +3117,7 @@ paths:
       tags: [locks]
       operationId: resignByQuery
       x-permission: authenticated
-      summary: Same as `resign/{election}`, with the name as a query parameter
+      summary: Same as `resign/{election}`, with `election` as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
       requestBody: {$ref: "#/components/requestBodies/Release"}

@@ -100,6 +100,9 @@ final class HttpReference {
         if (definition.has("description")) {
             page.block(definition.get("description").asText());
         }
+        if (definition.required("summary").asText().startsWith("Same as ")) {
+            return;
+        }
         page.block(
                 "Permission: " + permission(definition.required("x-permission").asText()) + ".");
         List<List<String>> parameters = parameters(operation);
