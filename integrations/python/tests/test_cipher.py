@@ -134,7 +134,9 @@ class CipherTest(Base):
 
         def child() -> bool:
             until(lambda: self.gray_reports() == [("refused", ["key", "other"])] * 2)
-            return view.snapshot() == {"key": "1"}
+            values = view.snapshot()
+            view.close()  # os._exit alone looks like a crash
+            return values == {"key": "1"}
 
         self.fork(child)
         api("DELETE", f"namespaces/{self.name}/gray/1")

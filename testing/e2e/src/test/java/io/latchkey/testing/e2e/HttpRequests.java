@@ -197,6 +197,11 @@ final class HttpRequests {
 
     JsonObject body(Operation operation, Sample sample) {
         JsonObject body = (JsonObject) generate("", operation.schema(), sample);
+        if (operation.name().equals("plan")) {
+            // Its sources exclude each other. With a prefix, it also covers the rest of the namespace.
+            body.remove("at");
+            return body.put("prefix", "");
+        }
         // The "at" of a rollout is a time, and not a zxid as elsewhere.
         return operation.name().equals("startRollout")
                 ? body.put("at", Instant.now().plus(Duration.ofDays(1)).toString())
