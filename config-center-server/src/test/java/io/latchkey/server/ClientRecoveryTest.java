@@ -64,6 +64,7 @@ class ClientRecoveryTest {
         }
     }
 
+    @Tag("long")
     @Test
     void candidate_and_member_rejoin_after_a_lost_quorum_and_after_an_empty_start_and_a_restore() throws Exception {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {

@@ -62,6 +62,7 @@ class ServiceDiscoveryIT {
         }
     }
 
+    @Tag("long")
     @Test
     void dubbo_and_spring_cloud_discovery_survive_server_kills_with_authentication() throws Exception {
         try (Cluster cluster = Cluster.startedWithHeap(dir, 3, "signInRequired: true", HEAP_MIB);

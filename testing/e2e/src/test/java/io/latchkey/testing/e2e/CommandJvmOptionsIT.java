@@ -74,6 +74,7 @@ class CommandJvmOptionsIT {
                 .doesNotContain("commented");
     }
 
+    @Tag("long")
     @Test
     void chosen_collector_replaces_the_default_one() throws Exception {
         String options = "-XX:+UseParallelGC -Xlog:gc";

@@ -31,6 +31,7 @@ class DebianPackageIT {
         }
     }
 
+    @Tag("long")
     @Test
     void package_installs_serves_restores_upgrades_and_purges_cleanly() throws Exception {
         assumeTrue(

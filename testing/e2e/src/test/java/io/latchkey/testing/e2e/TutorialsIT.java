@@ -82,6 +82,7 @@ class TutorialsIT {
         }
     }
 
+    @Tag("long")
     @Test
     void configuration_tutorial_shows_the_real_output() throws Exception {
         try (Tutorial page = new Tutorial("configuration-tutorial", workstation)) {

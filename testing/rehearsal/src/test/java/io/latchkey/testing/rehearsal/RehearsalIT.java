@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("e2e")
 class RehearsalIT {
+    @Tag("long")
     @Test
     void applications_survive_a_denial_and_a_rolling_restart() throws Exception {
         rehearse(6, List.of(Operation.REMOVE_READ_RULE, Operation.RESTART_SERVERS));
