@@ -11,6 +11,18 @@ public final class BinaryWriter {
     private byte[] bytes = new byte[256];
     private int size;
 
+    /** The array stops growing once it holds more than this. */
+    int bytesMax = Integer.MAX_VALUE;
+
+    /** Thrown instead of growing beyond {@link #bytesMax}. */
+    static final class FullException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        FullException() {
+            super(null, null, false, false);
+        }
+    }
+
     public int size() {
         return size;
     }
@@ -139,6 +151,9 @@ public final class BinaryWriter {
 
     private void ensureCapacity(int more) {
         if (bytes.length - size < more) {
+            if (size > bytesMax) {
+                throw new FullException();
+            }
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, Math.addExact(size, more)));
         }
     }

@@ -11,6 +11,7 @@ import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,18 @@ class TxnFormatTest {
     void test_data_covers_every_transaction_type() {
         assertThat(txns().<Class<?>>map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(List.of(Txn.class.getPermittedSubclasses()));
+    }
+
+    @Test
+    void encoder_gives_up_on_an_oversized_transaction_without_building_it() {
+        Encoder encoder = new Encoder();
+        Txn.SetData large = new Txn.SetData("/large", new byte[1 << 20], 7);
+        byte[] whole = TxnFormat.encode(record(large));
+
+        assertThat(encoder.encodeAtMost(0, record(new Txn.Multi(Collections.nCopies(5_000, large))), 3 << 20))
+                .isNull();
+        assertThat(encoder.encodeAtMost(8, record(large), whole.length - 1)).isNull();
+        assertThat(encoder.encodeAtMost(8, record(large), whole.length)).endsWith(whole);
     }
 
     @Test

@@ -367,7 +367,7 @@ public final class ReplicatedServer implements ZabServer {
         long now = System.nanoTime();
         long due = nextOversizedLogNanos.get();
         if (now - due >= 0 && nextOversizedLogNanos.compareAndSet(due, now + OVERSIZED_LOG_NANOS)) {
-            log.warn("{}", limit.describeRejection(bytes, members));
+            log.warn("{}", limit.describeRejection(members));
         }
         return false;
     }

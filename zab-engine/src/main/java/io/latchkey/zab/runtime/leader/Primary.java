@@ -200,9 +200,12 @@ public final class Primary {
         advanceTime();
         Reconfiguration.ReconfigurationStep step = reconfiguration.prepare(speculativeTree, zxid, submission);
         Preparer.Prepared prepared = prepare(zxid, originServer, originNumber, step.submission());
-        byte[] frame = encoder.encode(HEADER_SPACE, prepared.txn());
-        if (!txnSizeLimit.admits(frame.length - HEADER_SPACE, zab.quorum())) {
-            prepared = prepareOversized(zxid, originServer, originNumber, submission, frame.length - HEADER_SPACE);
+        byte[] frame = encoder.encodeAtMost(HEADER_SPACE, prepared.txn(), txnSizeLimit.baseBytes());
+        if (frame == null) {
+            frame = encoder.encodeAtMost(HEADER_SPACE, prepared.txn(), txnSizeLimit.bytes(zab.quorum()));
+        }
+        if (frame == null) {
+            prepared = prepareOversized(zxid, originServer, originNumber, submission);
             frame = encoder.encode(HEADER_SPACE, prepared.txn());
         }
         // The last check, because it counts what it admits.
@@ -292,19 +295,16 @@ public final class Primary {
      * Rejects an oversized transaction. Closing a session must always succeed, so it is prepared without configuration
      * history instead.
      */
-    private Preparer.Prepared prepareOversized(
-            long zxid, int originServer, long originNumber, Submission submission, int bytes) {
+    private Preparer.Prepared prepareOversized(long zxid, int originServer, long originNumber, Submission submission) {
         if (submission.request() instanceof Request.CloseSession
                 || submission.request() instanceof Request.ExpireSession) {
-            log.warn(
-                    "omitting a session expiry from the configuration history: the transaction would take {} bytes",
-                    bytes);
+            log.warn("omitting a session expiry from the configuration history: the transaction would be too large");
             return new Preparer(List.of())
                     .prepare(speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);
         }
         if (ticks >= nextOversizedLogTicks) {
             nextOversizedLogTicks = ticks + OVERSIZED_LOG_TICKS;
-            log.warn("{}", txnSizeLimit.describeRejection(bytes, zab.quorum()));
+            log.warn("{}", txnSizeLimit.describeRejection(zab.quorum()));
         }
         return prepare(zxid, originServer, originNumber, rejected(submission, ErrorCode.BAD_ARGUMENTS));
     }

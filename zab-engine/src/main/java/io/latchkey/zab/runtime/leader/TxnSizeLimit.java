@@ -14,10 +14,13 @@ public record TxnSizeLimit(int baseBytes, ToIntFunction<QuorumConfig> raisedByte
         return bytes <= baseBytes || bytes <= raisedBytes.applyAsInt(members);
     }
 
+    public int bytes(QuorumConfig members) {
+        return Math.max(baseBytes, raisedBytes.applyAsInt(members));
+    }
+
     /** Describes a rejection for the log. */
-    public String describeRejection(long bytes, QuorumConfig members) {
-        return "rejected a write of " + bytes + " bytes, which exceeds the transaction size limit of "
-                + Math.max(baseBytes, raisedBytes.applyAsInt(members))
+    public String describeRejection(QuorumConfig members) {
+        return "rejected a write that exceeds the transaction size limit of " + bytes(members)
                 + " bytes. The limit depends on client.frameBytesMax, the smallest heap and the cluster's feature level";
     }
 }
