@@ -27,7 +27,7 @@ export const versionsOf = steps => Object.fromEntries(steps.map(({ key, before }
 
 /** Leaves a margin to the server's limit on a request body. */
 const REQUEST_BYTES_MAX = 3_000_000;
-/** More than the JSON around a key, so that a request has no more keys than a page of the response. */
+/** More than the JSON around a key, so that the keys of a request fit in one page of the response. */
 const BYTES_OF_KEY = 300;
 
 /** Returns as many of the first changes as fit into one request. @template {{key: string, value?: string, valueBase64?: string}} T @param {T[]} changes */

@@ -27,7 +27,7 @@ public final class IpNetwork {
         this.rule = new IpSubnetFilterRule(address, bits, IpFilterRuleType.ACCEPT);
     }
 
-    /** Returns whether one of the networks contains the address. Returns false for text that is no IP address. */
+    /** Returns whether one of the networks contains the address. Returns false for text that is not an address. */
     public static boolean anyContains(List<IpNetwork> networks, String address) {
         InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(address);
         InetSocketAddress socket = new InetSocketAddress(parsed, 0);

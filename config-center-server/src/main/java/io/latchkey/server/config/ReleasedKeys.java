@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that a namespace's latest releases changed. Every change of a key is part of a release, so these tell what
+ * The keys that a namespace's latest releases changed. Every change of a key is part of a release, so these show what
  * has changed without a scan of the namespace.
  *
  * @param base the release that they follow
@@ -28,7 +28,7 @@ record ReleasedKeys(ZNode base, Set<String> names) {
     /**
      * Returns the keys that were changed after the latest release that matches.
      *
-     * @return null if the retained releases do not tell, or if a scan of the namespace is less work
+     * @return null if the retained releases are incomplete, or if a scan of the namespace is less work
      */
     static @Nullable ReleasedKeys after(DataTree tree, String namespace, Predicate<ZNode> isBase) {
         ZNode releases = releases(tree, namespace);

@@ -36,7 +36,7 @@ final class Census {
         this.timeouts = timeouts;
     }
 
-    /** Returns whether the last update left out an application because it is too early to tell. */
+    /** Returns whether the last update left out an application because it is too early to decide. */
     boolean isUndecided() {
         return undecided;
     }

@@ -17,7 +17,7 @@ public record KeyChange(
         String key, byte @Nullable [] value, @Nullable Long ifVersion) {
     /** Leaves a margin to the server's limit on a request body. */
     private static final int REQUEST_BYTES_MAX = 3_000_000;
-    /** More than the JSON around a key, so that a request has no more keys than a page of the response. */
+    /** More than the JSON around a key, so that the keys of a request fit in one page of the response. */
     private static final int BYTES_OF_KEY = 300;
 
     /** Returns as many of the first elements as fit into one request, and at least one if there is any. */

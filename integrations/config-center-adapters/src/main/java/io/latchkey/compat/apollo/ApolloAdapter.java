@@ -192,7 +192,7 @@ public final class ApolloAdapter implements CompatAdapter {
     // Values.
 
     /**
-     * @param instance false if the caller wants the published values, and is no instance that a gray release can select
+     * @param instance false if the caller wants the published values, and is not an instance that a gray release can select
      * @param form renders the values and the {@link DeliveredKeys#suffix} of the release key, on a worker thread
      */
     private void configuration(
