@@ -62,7 +62,12 @@ class TrainingRunIT {
     @ValueSource(ints = {1, 2})
     void first_command_creates_the_cache_for_later_ones(int cores) throws Exception {
         String options = "-XX:ActiveProcessorCount=" + cores;
-        assertThat(run(Map.of("LATCHKEY_COMMAND_JAVA_OPTS", options), 0, "--version"))
+        // At its usual low priority, the training run would starve beside other tests.
+        Path nice = Files.writeString(
+                Files.createDirectory(dir.resolve("path")).resolve("nice"), "#!/bin/sh\nexec \"$@\"\n");
+        assertThat(nice.toFile().setExecutable(true)).isTrue();
+        String path = nice.getParent() + ":" + System.getenv("PATH");
+        assertThat(run(Map.of("LATCHKEY_COMMAND_JAVA_OPTS", options, "PATH", path), 0, "--version"))
                 .startsWith("Latchkey");
 
         Waiting.until("the training run has written the cache", () -> cache().length() > 0);
