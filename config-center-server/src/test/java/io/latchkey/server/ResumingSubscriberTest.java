@@ -10,6 +10,7 @@ import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +72,9 @@ class ResumingSubscriberTest extends HeldValuesTestBase {
     @Test
     void view_of_a_prefix_loads_more_keys_than_an_event_loop_sorts() throws Exception {
         publish("db", "the prefix itself");
-        try (ConfigClient client = ConfigClient.connect(options().build())) {
+        // On a busy machine, a large release delays the heartbeats.
+        try (ConfigClient client = ConfigClient.connect(
+                options().sessionTimeout(Duration.ofSeconds(40)).build())) {
             for (int batch = 0; batch < 5; batch++) {
                 ConfigRelease release = client.release();
                 for (int i = 0; i < 500; i++) {

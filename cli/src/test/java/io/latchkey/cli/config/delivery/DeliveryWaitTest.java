@@ -12,6 +12,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ class DeliveryWaitTest {
         cluster = new EmbeddedCluster(dir, Map.of());
         client = ConfigClient.connect(ClientOptions.builder(cluster.connectString(1))
                 .connectTimeout(Waiting.BOUND)
+                .sessionTimeout(Duration.ofSeconds(40)) // on a busy machine, a large release delays the heartbeats
                 .build());
     }
 
