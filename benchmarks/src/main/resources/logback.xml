@@ -13,6 +13,8 @@
   <!-- The reconnect benchmark counts lost sessions and locks instead of logging thousands of them. -->
   <logger name="io.latchkey.client.internal.session.ZkSession" level="ERROR"/>
   <logger name="io.latchkey.client.internal.lock.LossLogger" level="ERROR"/>
+  <!-- ZooKeeper's client warns on each TLS connection that it has no certificate, which it does not need. -->
+  <logger name="org.apache.zookeeper.common.X509Util" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="out"/>
   </root>
