@@ -114,32 +114,29 @@ public final class MessageType {
     /** Returns the members of a record's JSON object. Records among their values are not converted. */
     public static Map<String, @Nullable Object> members(Record message) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        visit(message, (name, value) -> {
-            members.put(name, value);
-            return 0;
-        });
+        visit(message, members::put);
         return members;
     }
 
-    /** Receives one member of a JSON object, and returns a number to add up, such as its length. */
+    /** Receives one member of a JSON object. */
     public interface MemberVisitor<E extends Exception> {
-        long visit(String name, @Nullable Object value) throws E;
+        void visit(String name, @Nullable Object value) throws E;
     }
 
-    /** Visits the {@link #members} without building a map, and returns the sum. */
-    public static <E extends Exception> long visit(Record message, MemberVisitor<E> visitor) throws E {
-        long sum = 0;
+    /** Visits the {@link #members} without building a map. */
+    public static <E extends Exception> void visit(Record message, MemberVisitor<E> visitor) throws E {
         for (Field field : of(message.getClass()).components) {
             Object value = get(message, field);
             if (value == null) {
-                sum += field.writeNull() ? visitor.visit(field.name(), null) : 0;
+                if (field.writeNull()) {
+                    visitor.visit(field.name(), null);
+                }
             } else if (field.inline()) {
-                sum += visit((Record) value, visitor);
+                visit((Record) value, visitor);
             } else if (!field.omitEmpty() || !isEmpty(value)) {
-                sum += visitor.visit(field.name(), value instanceof Optional<?> held ? held.orElse(null) : value);
+                visitor.visit(field.name(), value instanceof Optional<?> held ? held.orElse(null) : value);
             }
         }
-        return sum;
     }
 
     private static boolean isEmpty(Object value) {

@@ -41,7 +41,7 @@ import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
-import io.latchkey.server.http.support.JsonEncoder;
+import io.latchkey.server.http.support.JsonSize;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -223,7 +223,9 @@ public record GrayRoutes(HttpLoopContext loop) {
     static GrayTargeting targeting(Audience rules) {
         Map<String, String> labels = requireNonNullElse(rules.labels(), Map.of());
         List<String> addresses = requireNonNullElse(rules.addresses(), List.of());
-        if (labels.size() > RULES_MAX || addresses.size() > RULES_MAX || JsonEncoder.length(labels) > LABEL_BYTES_MAX) {
+        if (labels.size() > RULES_MAX
+                || addresses.size() > RULES_MAX
+                || JsonSize.of(labels).length() > LABEL_BYTES_MAX) {
             throw ProblemException.badRequest("a gray release must not have more than " + RULES_MAX + " addresses, "
                     + RULES_MAX + " labels or " + LABEL_BYTES_MAX
                     + " bytes of labels; use CIDR blocks, or one label that the instances share");

@@ -22,7 +22,7 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigMessages;
 import io.latchkey.server.http.support.ConfigReader;
-import io.latchkey.server.http.support.JsonEncoder;
+import io.latchkey.server.http.support.JsonSize;
 import io.latchkey.server.rollout.Coverage;
 import io.latchkey.server.rollout.ProcessReport;
 import io.latchkey.server.rollout.ProcessReport.Status;
@@ -214,7 +214,7 @@ record RolloutMessages(RolloutStore store, AuthenticatedCaller caller, ConfigRea
                     deliveries,
                     ExpansionBudget.within(bytesMax, () -> {
                         List<RolloutStatus.Change> changes = changes(rollout);
-                        ExpansionBudget.charge(JsonEncoder.length(changes));
+                        ExpansionBudget.charge(JsonSize.of(changes).length());
                         return changes;
                     }),
                     warnings);

@@ -29,7 +29,7 @@ public final class ApiJson {
         List<E> elements = new ArrayList<>();
         all.forEachOrdered(each -> {
             E element = form.apply(each);
-            ExpansionBudget.charge(charged ? JsonEncoder.heapBytes(element) : 0);
+            ExpansionBudget.charge(charged ? JsonSize.of(element).heapBytes() : 0);
             elements.add(element);
         });
         return elements;

@@ -15,29 +15,29 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Measures and encodes JSON responses, and charges them to the {@link ExpansionBudget}. */
+/** Encodes JSON responses, and charges them to the {@link ExpansionBudget}. */
 public final class JsonEncoder {
-    private static final int SCALAR_LENGTH_MAX = 24;
-    private static final int COLLECTION_BYTES = 150;
-    private static final int MEMBER_BYTES = 72;
+    /** A longer response is measured, so that its buffer is allocated once. For shorter ones, growing is cheaper. */
+    private static final int UNMEASURED_BYTES_MAX = 64 << 10;
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private JsonEncoder() {}
 
     public static Buffer encode(Object json) {
-        long length = length(json);
-        ExpansionBudget.charge(length);
-        // Writes directly into the buffer, because Vert.x's encoder holds three copies of its output.
-        Buffer buffer = Buffer.buffer(Math.toIntExact(length));
-        try (JsonGenerator generator = JSON.createGenerator(new BufferStream(buffer))) {
+        BufferStream output = new BufferStream(json);
+        try {
+            // Not closed after a failed charge, because closing would write again.
+            JsonGenerator generator = JSON.createGenerator(output);
             write(json, generator);
+            generator.close();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot encode the response", e);
         }
-        return buffer;
+        return output.buffer;
     }
 
-    private static @Nullable Object unwrap(@Nullable Object json) {
+    static @Nullable Object unwrap(@Nullable Object json) {
         return switch (json) {
             case Enum<?> constant -> constant.toString();
             case JsonObject object -> object.getMap();
@@ -54,7 +54,6 @@ public final class JsonEncoder {
                 MessageType.visit(message, (name, member) -> {
                     generator.writeFieldName(name);
                     write(member, generator);
-                    return 0;
                 });
                 generator.writeEndObject();
             }
@@ -82,73 +81,31 @@ public final class JsonEncoder {
         }
     }
 
-    /** Returns an upper bound for the encoded length. A control character takes six bytes. */
-    public static long length(@Nullable Object json) {
-        long length = 2;
-        switch (unwrap(json)) {
-            case Record message ->
-                length += MessageType.visit(message, (name, value) -> name.length() + length(value) + 4);
-            case Map<?, ?> members -> {
-                for (Map.Entry<?, ?> member : members.entrySet()) {
-                    length += length(member.getKey()) + length(member.getValue()) + 2;
-                }
-            }
-            case List<?> elements -> {
-                for (Object element : elements) {
-                    length += length(element) + 1;
-                }
-            }
-            case String text -> {
-                for (int i = 0; i < text.length(); i++) {
-                    length += escapedLength(text.charAt(i));
-                }
-            }
-            case null, default -> length = SCALAR_LENGTH_MAX;
-        }
-        return length;
-    }
-
-    private static int escapedLength(char c) {
-        if (c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t') {
-            return 2;
-        }
-        return c < ' ' || Character.isSurrogate(c) ? 6 : c < 0x80 ? 1 : 3;
-    }
-
-    /** Estimates the heap that the values use before they are encoded. The names are usually constants. */
-    static long heapBytes(@Nullable Object json) {
-        return switch (unwrap(json)) {
-            case Record message ->
-                COLLECTION_BYTES + MessageType.visit(message, (name, value) -> MEMBER_BYTES + heapBytes(value));
-            case Map<?, ?> members -> collectionBytes(members.values());
-            case List<?> elements -> collectionBytes(elements);
-            case String text -> ExpansionBudget.bytes(text);
-            case null, default -> 0;
-        };
-    }
-
-    private static long collectionBytes(Iterable<?> children) {
-        long bytes = COLLECTION_BYTES;
-        for (Object child : children) {
-            bytes += MEMBER_BYTES + heapBytes(child);
-        }
-        return bytes;
-    }
-
+    /** Writes directly into the buffer, because Vert.x's encoder holds three copies of its output. */
     private static final class BufferStream extends OutputStream {
-        private final Buffer buffer;
+        private final Object json;
+        private Buffer buffer = Buffer.buffer(0);
+        private boolean measured;
 
-        BufferStream(Buffer buffer) {
-            this.buffer = buffer;
+        BufferStream(Object json) {
+            this.json = json;
         }
 
         @Override
         public void write(int b) {
-            buffer.appendByte((byte) b);
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
+            if (!measured && buffer.length() + length > UNMEASURED_BYTES_MAX) {
+                measured = true;
+                long total = JsonSize.of(json).length();
+                ExpansionBudget.charge(total - buffer.length());
+                buffer = Buffer.buffer(Math.toIntExact(total)).appendBuffer(buffer);
+            } else if (!measured) {
+                ExpansionBudget.charge(length);
+            }
             buffer.appendBytes(bytes, offset, length);
         }
     }

@@ -27,8 +27,9 @@ public final class Page<E> {
 
     /** Returns false if the element must start the next page. The first element is always added. */
     public boolean add(E element) {
-        long bytes = JsonEncoder.heapBytes(element);
-        encodedBytes += JsonEncoder.length(element);
+        JsonSize size = JsonSize.of(element);
+        long bytes = size.heapBytes();
+        encodedBytes += size.length();
         // The second half is for the rest of the response, and keeps a page well below the limit.
         if (!elements.isEmpty() && !ExpansionBudget.fits(2 * (bytes + encodedBytes))) {
             return false;

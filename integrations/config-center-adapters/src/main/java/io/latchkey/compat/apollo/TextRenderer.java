@@ -2,7 +2,7 @@ package io.latchkey.compat.apollo;
 
 import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.JsonEncoder;
+import io.latchkey.server.http.support.JsonSize;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -25,7 +25,7 @@ final class TextRenderer {
     /** Renders a properties file. A document has the single property {@code content}. */
     static ApiResponse properties(Map<String, String> found) {
         // The escapes resemble those of JSON. The text is written, split and joined.
-        ExpansionBudget.charge(COPIES * JsonEncoder.length(found));
+        ExpansionBudget.charge(COPIES * JsonSize.of(found).length());
         // Properties sorts its entries, unless a subclass supplies them.
         Properties properties = new Properties() {
             @Override
