@@ -1,6 +1,5 @@
 import org.apache.curator.framework.*;
 import org.apache.curator.x.discovery.*;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;

@@ -6,6 +6,7 @@ import io.latchkey.client.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -69,6 +70,16 @@ enum Language {
 
     /** Runs a program with the library on its path. */
     Program start(Path dir, String name, String program, String... arguments) throws IOException {
+        return start(dir, name, program, Map.of(), arguments);
+    }
+
+    /** Runs one of the guide's examples, which take the server from the environment. */
+    Program startExample(Path dir, String name, String example, String api) throws IOException {
+        return start(dir, name, example, Map.of("LATCHKEY_API", api));
+    }
+
+    private Program start(Path dir, String name, String program, Map<String, String> variables, String... arguments)
+            throws IOException {
         Tools.require(interpreter);
         Path library = ROOT.resolve("integrations").resolve(directory);
         Path installed = dir.resolve("node_modules/latchkey");
@@ -83,8 +94,9 @@ enum Language {
         Path file = Files.writeString(dir.resolve(name + "." + suffix), program);
         List<String> command = Stream.concat(Stream.of(interpreter, file.toString()), Stream.of(arguments))
                 .toList();
-        Map<String, String> environment =
-                Map.of("PYTHONPATH", library.toString(), "PYTHONDONTWRITEBYTECODE", "1", "PYTHONUNBUFFERED", "1");
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(
+                Map.of("PYTHONPATH", library.toString(), "PYTHONDONTWRITEBYTECODE", "1", "PYTHONUNBUFFERED", "1"));
         return Program.start(dir.resolve(file.getFileName() + ".out"), command, environment);
     }
 

@@ -46,21 +46,17 @@ class OtherLanguagesIT {
         cluster.close();
     }
 
-    private static String localize(String program) {
-        return program.replace("http://localhost:8080", cluster.api(1));
-    }
-
     /** The lock name requires URL encoding. */
     @ParameterizedTest
     @EnumSource
     void sample_and_example_workers_wait_for_the_lock_and_release_it(Language language) throws Exception {
         String lock = "orders#42/ä b%3F?";
         String worker = language.sample("lock").replace("nightly-report", lock);
-        String example = localize(language.example(0)).replace("nightly-report", lock);
+        String example = language.example(0).replace("nightly-report", lock);
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease java = client.lock(lock).acquire();
                 Program first = language.start(dir, "worker", worker, cluster.api(1));
-                Program second = language.start(dir, "example", example)) {
+                Program second = language.startExample(dir, "example", example, cluster.api(1))) {
             Waiting.until(
                     "the waiters are queued", () -> client.lock(lock).inspect().size() == 3);
             assertThat(first.output() + second.output()).doesNotContain("page");
@@ -132,9 +128,9 @@ class OtherLanguagesIT {
     @EnumSource
     void documented_view_example_prints_published_values(Language language) throws Exception {
         String namespace = "shown-to-" + language;
-        String example = localize(language.example(1)).replace("\"orders\"", "\"" + namespace + "\"");
+        String example = language.example(1).replace("\"orders\"", "\"" + namespace + "\"");
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
-                Program subscriber = language.start(dir, "view", example)) {
+                Program subscriber = language.startExample(dir, "view", example, cluster.api(1))) {
             subscriber.awaitOutput("at most 20");
             client.publish(namespace + "/pool.max", "30").toCompletableFuture().join();
             subscriber.awaitOutput("now {");
@@ -144,9 +140,9 @@ class OtherLanguagesIT {
 
     @Test
     void documented_await_using_example_releases_the_lock() throws Exception {
-        String example = localize(Language.NODE.example(2)).replace("nightly-report", "disposed");
+        String example = Language.NODE.example(2).replace("nightly-report", "disposed");
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
-                Program program = Language.NODE.start(dir, "using", example)) {
+                Program program = Language.NODE.startExample(dir, "using", example, cluster.api(1))) {
             assertThat(program.awaitExit()).as(program.output()).isZero();
             assertThat(program.output()).containsSubsequence("working with token ", "released");
             assertThat(client.lock("disposed").tryAcquire()).isPresent();
@@ -176,8 +172,7 @@ class OtherLanguagesIT {
         for (String path : List.of("/moved", "/signed-out")) {
             String expected = path.equals("/moved") ? address + "/elsewhere/" : "the token has ended";
             try (Program page = language.start(dir, "refused", worker, address + path);
-                    Program library = language.start(
-                            dir, "refused-too", example.replace("http://localhost:8080", address + path));
+                    Program library = language.startExample(dir, "refused-too", example, address + path);
                     Program subscriber =
                             language.start(dir, "stays", language.sample("watch"), address + path, "orders")) {
                 for (Program each : List.of(page, library)) {
