@@ -21,6 +21,9 @@ export class Cluster {
       process.env.LATCHKEY_API ||
       clientPorts?.map((port) => CLIENT_PORT + port.trim()) ||
       "http://localhost:8080";
+    if (!list[Symbol.iterator]) {
+      throw new TypeError("the first argument must be the server URLs or undefined; pass options as the second");
+    }
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     /** Identifies the cluster among the clients of this process. */
     this.address = String(this.servers.toSorted());

@@ -14,6 +14,7 @@ scenario("the scope precedes the names of locks and elections", async ({ name, c
 });
 
 scenario("unknown and misplaced options are rejected", async ({ name, client }) => {
+  assert.throws(() => new latchkey.Client({ scope: name }), { name: "TypeError", message: /options as the second/ });
   assert.throws(() => client.lock(name, { timeout: 300 }), { name: "TypeError", message: /belongs to acquire/ });
   const lock = client.lock(name);
   await assert.rejects(lock.acquire(300), TypeError);
