@@ -13,21 +13,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lists a namespace's keys in order. Sorting a large namespace is slow, so the list is cached and then updated from the
- * releases. Thread-safe.
+ * Lists a namespace's keys, or a znode's children, in order. Sorting many names is slow, so the lists are cached, and
+ * those of keys are then updated from the releases. Thread-safe.
  */
 public final class KeyIndex {
-    /** The maximum total number of cached keys. */
+    /** The maximum total number of names in each cache. */
     private static final int KEYS_MAX =
             (int) Math.min(1_000_000, MemoryBudget.ofProcess().heapBytes() / 2_048);
 
     /** By the znode of the latest release, or of the namespace if it has none. Znodes are immutable. */
-    private final Cache<ZNode, List<String>> sorted = Caffeine.newBuilder()
-            .weakKeys()
-            .maximumWeight(KEYS_MAX)
-            .weigher((ZNode release, List<String> keys) -> keys.size() + 1)
-            .executor(Runnable::run)
-            .build();
+    private final Cache<ZNode, List<String>> sorted = newCache();
+
+    private final Cache<ZNode, List<String>> children = newCache();
 
     /**
      * A page of keys in lexicographic order.
@@ -37,6 +34,15 @@ public final class KeyIndex {
     public record Page(List<String> keys, boolean more) {}
 
     private record Folder(String prefix, ZNode node) {}
+
+    private static Cache<ZNode, List<String>> newCache() {
+        return Caffeine.newBuilder()
+                .weakKeys()
+                .maximumWeight(KEYS_MAX)
+                .weigher((ZNode _, List<String> names) -> names.size() + 1)
+                .executor(Runnable::run)
+                .build();
+    }
 
     /**
      * Returns the keys that follow {@code after}.
@@ -61,6 +67,13 @@ public final class KeyIndex {
         return config.has(new ConfigKey(namespace, folder))
                 ? Stream.concat(Stream.of(folder), inside.stream()).toList()
                 : inside;
+    }
+
+    /** Returns the sorted names of any znode's children that follow {@code after}. */
+    public List<String> childrenAfter(ZNode parent, String after) {
+        List<String> names =
+                children.get(parent, _ -> parent.childNames().stream().sorted().toList());
+        return names.subList(indexAfter(names, after), names.size());
     }
 
     /** Returns all keys of a namespace, for one-time use. */

@@ -13,8 +13,10 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Leader;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -60,6 +62,20 @@ class KeyIndexTest {
                 .isEqualTo(Set.of("k7"));
         assertThat(names(KeyChangeIndex.changedBy(config(), "app", 0))).containsExactly("k7");
         assertThat(KeyChangeIndex.changedBy(config(), "app", before)).hasSize(99);
+    }
+
+    @Test
+    void pages_of_children_follow_the_znode() {
+        leader.multi(key("c"), key("a"), folder("/config/app/b"), key("b/x"));
+        ZNode before = Objects.requireNonNull(config().namespaceNode("app"));
+        assertThat(index.under(config(), "app", "")).containsExactly("a", "b/x", "c");
+        assertThat(index.childrenAfter(before, "")).containsExactly("a", "b", "c");
+
+        leader.multi(new Request.Delete("/config/app/c", Request.ANY_VERSION), key("d"));
+
+        assertThat(index.childrenAfter(Objects.requireNonNull(config().namespaceNode("app")), "a"))
+                .containsExactly("b", "d");
+        assertThat(index.childrenAfter(before, "bb")).containsExactly("c");
     }
 
     @Test

@@ -153,12 +153,10 @@ public record TreeRoutes(HttpLoopContext loop) {
         return node;
     }
 
-    private static ZnodeInfo describe(
-            ConfigReader reader, ReadScope scope, String path, ZNode node, String after, int limit) {
+    private ZnodeInfo describe(ConfigReader reader, ReadScope scope, String path, ZNode node, String after, int limit) {
         byte[] data = reader.data(scope, path, node);
-        Stream<String> children = NodeVisibilityFilter.childNames(scope, path, node).stream()
-                .filter(name -> name.compareTo(after) > 0)
-                .sorted();
+        Stream<String> children =
+                NodeVisibilityFilter.filterVisible(scope, path, loop.keys().childrenAfter(node, after)).stream();
         Page<String> page = Page.of(children, limit, name -> name, name -> name);
         boolean whole = scope.of(path) == Visibility.ALL;
         EncodedValue encoded = EncodedValue.of(data);
@@ -169,7 +167,7 @@ public record TreeRoutes(HttpLoopContext loop) {
                 encoded.encoding(),
                 describe(NodeVisibilityFilter.stat(scope, path, node)),
                 whole ? ApiJson.list(node.acl(), TreeRoutes::describe) : null,
-                whole ? countDescendants(node, 0) : null,
+                whole ? NodeVisibilityFilter.countDescendants(node, DESCENDANTS_MAX) : null,
                 page.elements(),
                 page.next());
     }
@@ -206,19 +204,6 @@ public record TreeRoutes(HttpLoopContext loop) {
             }
         }
         return letters.toString();
-    }
-
-    /** Adds the descendants to a count, and stops at {@link #DESCENDANTS_MAX}. */
-    private static int countDescendants(ZNode node, int counted) {
-        int count = counted;
-        for (String name : node.childNames()) {
-            ZNode child = node.child(name);
-            if (count >= DESCENDANTS_MAX || child == null) {
-                break;
-            }
-            count = countDescendants(child, count) + 1;
-        }
-        return count;
     }
 
     /** Returns up to {@link #DESCENDANTS_MAX} descendants, children before their parents. */

@@ -65,20 +65,23 @@ public final class NodeVisibilityFilter {
                 String at = ZPath.child(path, name);
                 count += 1
                         + (isSubtreeVisible(scope, at)
-                                ? countDescendants(child)
+                                ? countDescendants(child, Integer.MAX_VALUE)
                                 : countVisibleDescendants(scope, at, child));
             }
         }
         return count;
     }
 
-    /** Returns the total number of descendants. */
-    public static int countDescendants(ZNode top) {
+    /** Returns the total number of descendants, or {@code max} if there are more. */
+    public static int countDescendants(ZNode top, int max) {
         List<ZNode> left = new ArrayList<>(List.of(top));
         int count = 0;
         while (!left.isEmpty()) {
             ZNode at = left.removeLast();
             count += at.childCount();
+            if (count >= max) {
+                return max;
+            }
             at.forEachParent(left::add);
         }
         return count;

@@ -182,6 +182,7 @@ class ClusterApiTest {
         JsonObject node = json(server.get("/api/v1/tree?path=%2Ftree&consistency=linearizable"));
         assertThat(node.getString("data")).isEqualTo("中");
         assertThat(node.getJsonArray("children")).containsExactly("bin");
+        assertThat(node.getInteger("below")).isEqualTo(1);
         assertThat(node.getJsonObject("stat").getInteger("numChildren")).isEqualTo(1);
         assertThat(node.getJsonObject("stat").getString("ephemeralOwner")).isEqualTo("0x0");
         assertThat(json(server.get("/api/v1/tree?path=/tree/bin")).getString("encoding"))
