@@ -8,6 +8,7 @@ import io.latchkey.client.ConfigDefault;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.LockClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,7 +16,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +39,18 @@ class BoundConfigTest {
     }
 
     record Required(String url) {}
+
+    private static final Semaphore ENTERED = new Semaphore(0);
+    private static final Semaphore MAY_RETURN = new Semaphore(0);
+
+    record Endpoint(@ConfigDefault("near") String host) {
+        Endpoint {
+            if (host.equals("far")) { // Like a name lookup that gets no answer.
+                ENTERED.release();
+                MAY_RETURN.acquireUninterruptibly();
+            }
+        }
+    }
 
     private static String delivery(LatchkeyServer server, String namespace) {
         HttpRequest request = HttpRequest.newBuilder(
@@ -106,6 +121,44 @@ class BoundConfigTest {
             Waiting.get(admin.publish("stock/range.min", "3")); // this makes the rejected key valid
             Waiting.until("no value is rejected", () -> stock.refused().isEmpty());
             assertThat(range.get()).isEqualTo(new Range(3, 4));
+        }
+    }
+
+    @Test
+    void blocked_constructor_delays_only_its_view(LatchkeyServer server, ConfigClient admin, LockClient locks)
+            throws Exception {
+        try (ConfigView view = ConfigClient.sharing(locks).view("slow").ready(Waiting.DEADLINE)) {
+            ConfigValue<Endpoint> endpoint = view.bind("db", Endpoint.class);
+            Waiting.get(admin.publish("slow/db.host", "far"));
+            ENTERED.acquire();
+            Waiting.get(admin.publish("slow/later", "1"));
+
+            locks.lock("slow").acquire().release(); // The event loop is running.
+            assertThat(view.snapshot()).isEmpty();
+            assertThat(delivery(server, "slow")).contains("\"pending\":1");
+
+            MAY_RETURN.release();
+            Waiting.until("all is applied", () -> delivery(server, "slow").contains("\"applied\":1"));
+            assertThat(endpoint.get().host()).isEqualTo("far");
+            assertThat(view.get("later")).contains("1");
+        }
+    }
+
+    @Test
+    void release_during_a_blocked_first_binding_does_not_block_the_event_loop(ConfigClient admin, LockClient locks)
+            throws Exception {
+        Waiting.get(admin.publish("first/db.host", "far"));
+        try (ConfigView view = ConfigClient.sharing(locks).view("first").ready(Waiting.DEADLINE)) {
+            CompletableFuture<ConfigValue<Endpoint>> endpoint =
+                    CompletableFuture.supplyAsync(() -> view.bind("db", Endpoint.class), Thread::startVirtualThread);
+            ENTERED.acquire();
+            Waiting.get(admin.publish("first/db.host", "other"));
+
+            locks.lock("first").acquire().release();
+
+            MAY_RETURN.release();
+            Waiting.until(
+                    "the record follows", () -> endpoint.join().get().host().equals("other"));
         }
     }
 

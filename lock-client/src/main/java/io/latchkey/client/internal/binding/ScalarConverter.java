@@ -54,7 +54,12 @@ public final class ScalarConverter {
 
     /** Returns whether the type is a supported scalar type. */
     public static boolean supports(Class<?> type) {
-        return PARSERS.containsKey(boxed(type)) || type.isEnum() || factory(type) != null;
+        return isBuiltIn(type) || factory(type) != null;
+    }
+
+    /** Returns whether the type is supported without a factory method. */
+    public static boolean isBuiltIn(Class<?> type) {
+        return PARSERS.containsKey(boxed(type)) || type.isEnum();
     }
 
     /**

@@ -88,6 +88,11 @@ public final class ChangeFeed {
         }
 
         @Override
+        public boolean mayBlock() {
+            return false;
+        }
+
+        @Override
         public Runnable prepare(List<LocalKeyTable.Update> updates) {
             return () -> updates.forEach(update -> add(update.key(), update.value()));
         }

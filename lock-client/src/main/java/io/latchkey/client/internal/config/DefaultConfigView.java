@@ -75,7 +75,13 @@ public final class DefaultConfigView implements ConfigView {
         ConfigCipher configured = options.cipher() == null ? core.options().cipher() : options.cipher();
         this.cipher = Objects.requireNonNullElse(configured, ConfigCipher.NO_KEY);
         this.layers = new ValueResolver(overrides, cipher, options.placeholders());
-        this.store = new LocalKeyTable(layers, this::onChanges, this::persistSnapshot, this::onHeld);
+        this.store = new LocalKeyTable(
+                layers,
+                this::onChanges,
+                this::persistSnapshot,
+                this::onHeld,
+                task -> core.callbacks().dispatchTo(Runnable::run, task),
+                core::onLoop);
         this.report = new DeliveryReport(store, layers, overrides.keySet(), this::onReportChanged);
         this.listeners = new ViewListeners(
                 this, core, store, report, configured != null, this::acknowledge, this::reviewSnapshot);

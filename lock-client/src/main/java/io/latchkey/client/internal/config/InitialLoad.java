@@ -55,16 +55,14 @@ final class InitialLoad {
     private boolean loadSnapshot() {
         ConfigSnapshotFile.Contents saved = snapshots == null ? null : snapshots.read();
         if (saved != null) {
-            core.onLoop(() -> {
-                if (store.load(saved)) {
-                    LOG.warn(
+            core.onLoop(() -> store.load(
+                    saved,
+                    () -> LOG.warn(
                             "{}: {} uses {} keys from the local snapshot of {} until it can connect",
                             core.session().isAuthRejected() ? "authentication failed" : "no server is reachable",
                             prefix.key(),
                             saved.keys().size(),
-                            saved.written());
-                }
-            });
+                            saved.written())));
         }
         return saved != null;
     }

@@ -100,7 +100,7 @@ final class LiveDocument implements ConfigDocument, ReleaseChecks.Binding {
         return (ConfigValue<T>)
                 (known != null
                         ? known
-                        : store.checks.exclusively(
+                        : store.checks.extend(
                                 () -> parts.computeIfAbsent(place, _ -> new DocumentEntry<>(path, type, fallback))));
     }
 

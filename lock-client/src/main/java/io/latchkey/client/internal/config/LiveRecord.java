@@ -24,8 +24,8 @@ final class LiveRecord<T> implements ConfigValue<T>, ReleaseChecks.Binding {
     private final String prefix;
     private final List<String> levels;
     private final Class<T> type;
-    /** The keys that the record was built from. Guarded by the lock of the checks. */
-    private Map<String, StoredValue> keys = new TreeMap<>();
+    /** The keys that the record was built from. Replaced, never modified. */
+    private volatile Map<String, StoredValue> keys;
 
     private volatile T record;
 
@@ -36,11 +36,13 @@ final class LiveRecord<T> implements ConfigValue<T>, ReleaseChecks.Binding {
         this.prefix = prefix;
         this.levels = PropertyTree.levels(prefix);
         this.type = type;
+        Map<String, StoredValue> initial = new TreeMap<>();
         store.entries.forEach((key, value) -> {
             if (dependsOn(key)) {
-                keys.put(key, value);
+                initial.put(key, value);
             }
         });
+        this.keys = initial;
         Object rejectionSource = List.of(prefix, type); // The same for a retry.
         view.report.rejections.acceptAll(rejectionSource);
         try {

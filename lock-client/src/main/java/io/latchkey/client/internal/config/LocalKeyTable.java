@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #readConsistently} see multi-key changes atomically.
  *
  * <p>The visible values always form one whole release. While any changed value is unusable, all changes are held back.
+ *
+ * <p>A check that runs the application's code, such as a record's constructor, does so on another thread. On the event
+ * loop, it could delay the heartbeats until the session and its locks are lost. Later changes wait for it.
  */
 final class LocalKeyTable {
     /** The version of a key that does not exist. */
@@ -41,7 +45,18 @@ final class LocalKeyTable {
     private final Consumer<List<ConfigChange>> changes;
     private final Runnable onUpdated;
     private final Consumer<SortedMap<String, String>> onHeld;
+    private final Executor background;
+    private final Executor loop;
     final ReleaseChecks checks = new ReleaseChecks();
+
+    /** Whether another thread is checking {@link #pending}. */
+    private boolean checking;
+
+    /** The latest update of each key that has arrived during that check, in commit order. */
+    private final Map<String, Update> arrived = new LinkedHashMap<>();
+
+    private final Set<Runnable> afterChecks = new LinkedHashSet<>();
+    private final Runnable markLive = this::markLive;
 
     /** The changes that are not visible yet, in commit order. */
     private Map<String, Update> pending = new LinkedHashMap<>();
@@ -84,12 +99,17 @@ final class LocalKeyTable {
      * @param changes receives each atomic set of changes, on the event loop
      * @param onUpdated called on the event loop when the copy is complete and worth persisting
      * @param onHeld called on the event loop when {@link #held} changes, with the reasons if they are new
+     * @param background runs the checks that can block
      */
     LocalKeyTable(
             ValueResolver layers,
             Consumer<List<ConfigChange>> changes,
             Runnable onUpdated,
-            Consumer<SortedMap<String, String>> onHeld) {
+            Consumer<SortedMap<String, String>> onHeld,
+            Executor background,
+            Executor loop) {
+        this.background = background;
+        this.loop = loop;
         this.onHeld = onHeld;
         this.layers = layers;
         this.changes = changes;
@@ -127,14 +147,20 @@ final class LocalKeyTable {
         }
     }
 
-    /** Returns whether the published values that a gray release hides would be usable. */
-    boolean wouldAccept(List<SnapshotEntry> hidden) {
+    /** Returns whether the visible values are the latest ones that were received. */
+    boolean showsLatest() {
+        return !checking && held.isEmpty();
+    }
+
+    /** Completes on the event loop with whether the published values that a gray release hides would be usable. */
+    CompletableFuture<Boolean> wouldAccept(List<SnapshotEntry> hidden) {
         List<Update> updates = hidden.stream()
                 .map(key -> new Update(key.name(), StoredValue.of(key.value(), key.version(), key.zxid()), key.zxid()))
                 .filter(update -> !layers.isTemplate(update))
                 .map(layers::decrypt)
                 .toList();
-        return checks.check(updates, entries, _ -> {}).isEmpty();
+        return CompletableFuture.supplyAsync(() -> checks.check(updates, entries), background)
+                .thenApplyAsync(verdict -> verdict.faults().isEmpty(), loop);
     }
 
     /** Returns the value as last received, even if it is held back. */
@@ -151,6 +177,7 @@ final class LocalKeyTable {
     Set<String> knownKeys() {
         Set<String> keys = new LinkedHashSet<>(entries.keySet());
         keys.addAll(pending.keySet());
+        keys.addAll(arrived.keySet());
         keys.addAll(grayVersions.keySet());
         return keys;
     }
@@ -169,7 +196,9 @@ final class LocalKeyTable {
     NavigableMap<String, Long> heldExcept(Set<String> keys) {
         NavigableMap<String, Long> known = new TreeMap<>(savedKeys);
         layers.published(entries).forEach((key, value) -> known.put(key, value.zxid));
-        pending.forEach((key, update) -> known.compute(key, (_, _) -> update.value() == null ? null : update.zxid()));
+        for (Map<String, Update> later : List.of(pending, arrived)) {
+            later.forEach((key, update) -> known.compute(key, (_, _) -> update.value() == null ? null : update.zxid()));
+        }
         keys.forEach(known::remove);
         return known;
     }
@@ -213,6 +242,10 @@ final class LocalKeyTable {
     }
 
     void markLive() {
+        if (checking) {
+            afterChecks.add(markLive);
+            return;
+        }
         awaitingRelease = !ready.isDone() && !pending.isEmpty();
         if (awaitingRelease) {
             refused.complete(null);
@@ -242,10 +275,12 @@ final class LocalKeyTable {
     /**
      * Serves a snapshot's values until a server responds. Values already read from a server take precedence. Gray values,
      * which earlier versions stored, are skipped.
+     *
+     * @param onServed runs if the values are used
      */
-    boolean load(ConfigSnapshotFile.Contents saved) {
-        if (ready.isDone() || awaitingRelease) {
-            return false;
+    void load(ConfigSnapshotFile.Contents saved, Runnable onServed) {
+        if (ready.isDone() || awaitingRelease || checking) {
+            return;
         }
         apply(saved.keys().stream()
                 .filter(key -> latest(key.name()) == null && !isGray(key.version()))
@@ -253,16 +288,16 @@ final class LocalKeyTable {
                 .toList());
         zxid = 0; // The cluster may have been restored since then.
         newestZxid = 0;
-        if (!pending.isEmpty()) {
-            refused.complete(null);
-            return false;
-        }
-        if (!isClosed()) {
-            state = ConfigView.State.STALE;
-            snapshotTime = saved.written();
-        }
-        ready.complete(null);
-        return true;
+        whenChecked(() -> {
+            if (!pending.isEmpty()) {
+                refused.complete(null);
+            } else if (!isClosed()) {
+                state = ConfigView.State.STALE;
+                snapshotTime = saved.written();
+                ready.complete(null);
+                onServed.run();
+            }
+        });
     }
 
     /** Records the visible values for {@link #published}. Returns whether a gray release contributes to them. */
@@ -288,6 +323,7 @@ final class LocalKeyTable {
 
     /** Marks the copy as stale because it is disconnected or cannot be read. */
     void markStale() {
+        afterChecks.remove(markLive);
         if (state == ConfigView.State.LIVE) {
             state = ConfigView.State.STALE;
         }
@@ -308,7 +344,30 @@ final class LocalKeyTable {
         apply(gone);
     }
 
+    /** Runs a task once all changes so far are visible or held back. One that is already waiting runs only once. */
+    void whenChecked(Runnable task) {
+        if (checking) {
+            afterChecks.add(task);
+        } else {
+            task.run();
+        }
+    }
+
     void apply(List<Update> published) {
+        if (checking) {
+            for (Update update : published) {
+                arrived.remove(update.key());
+                arrived.put(update.key(), update);
+            }
+        } else {
+            receive(published);
+        }
+        if (awaitingRelease) {
+            markLive();
+        }
+    }
+
+    private void receive(List<Update> published) {
         for (Update update : published) {
             savedKeys.remove(update.key());
             if (isGray(update.version())) {
@@ -320,16 +379,43 @@ final class LocalKeyTable {
 
         updated |= !published.isEmpty();
         layers.resolve(published, this::latest).forEach(this::stage);
+        check(null);
+    }
+
+    /** Commits the pending changes or holds them back, unless another thread must check them first. */
+    private void check(ReleaseChecks.@Nullable Verdict earlier) {
         List<Update> release = List.copyOf(pending.values());
         List<ConfigChange> changed = new ArrayList<>(release.size());
-        hold(checks.check(release, entries, bindings -> commit(release, bindings, changed)));
+        SortedMap<String, String> unusable =
+                checks.tryCommit(release, entries, earlier, bindings -> commit(release, bindings, changed));
+        checking = unusable == null;
+        if (unusable == null) {
+            background.execute(() -> {
+                ReleaseChecks.Verdict verdict = checks.check(release, entries);
+                loop.execute(() -> onChecked(verdict));
+            });
+            return;
+        }
+        hold(unusable);
         if (ready.isDone() && !changed.isEmpty()) {
             changes.accept(changed);
         }
-        if (awaitingRelease) {
-            markLive();
-        }
         notifyUpdated();
+    }
+
+    private void onChecked(ReleaseChecks.Verdict verdict) {
+        if (isClosed()) {
+            return;
+        }
+        check(verdict);
+        if (!checking && !arrived.isEmpty()) {
+            List<Update> later = List.copyOf(arrived.values());
+            arrived.clear();
+            receive(later);
+        }
+        List<Runnable> tasks = List.copyOf(afterChecks);
+        afterChecks.clear();
+        tasks.forEach(this::whenChecked);
     }
 
     private void stage(Update update) {

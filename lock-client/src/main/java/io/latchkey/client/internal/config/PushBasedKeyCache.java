@@ -42,7 +42,7 @@ final class PushBasedKeyCache {
 
     private final Supplier<List<DeliveryRemark>> rejected;
     private final Runnable onPushUnsupported;
-    private final LongConsumer onComplete;
+    private final Runnable reportComplete;
     /** The latest update of each key since the copy was last complete. */
     private Map<String, LocalKeyTable.Update> parts = new LinkedHashMap<>();
     /** The server's description of the copy together with {@link #parts}, or empty. */
@@ -94,7 +94,7 @@ final class PushBasedKeyCache {
         this.store = store;
         this.rejected = rejected;
         this.onPushUnsupported = onPushUnsupported;
-        this.onComplete = onComplete;
+        this.reportComplete = () -> onComplete.accept(position);
         this.keyPrefix =
                 prefix.key().contains("/") ? prefix.key().substring(prefix.key().indexOf('/') + 1) + "/" : "";
     }
@@ -325,7 +325,7 @@ final class PushBasedKeyCache {
             positionOffset = position;
         }
         position = zxid + positionOffset;
-        onComplete.accept(position);
+        store.whenChecked(reportComplete);
     }
 
     /** Returns whether a full set omits only keys that are known to be deleted. Otherwise starts to find out. */

@@ -117,7 +117,7 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
 
     /** The values that a gray release hides come from the servers, so they belong only to the latest release. */
     private boolean canRead() {
-        return !grayCheckpoint || (!unreviewed && store.held().isEmpty());
+        return !grayCheckpoint || (!unreviewed && store.showsLatest());
     }
 
     /** Returns whether the last write has stored the visible value of one of these keys. */
@@ -166,10 +166,13 @@ final class SnapshotPersister implements ShutdownNotifier.Subscriber {
                 .filter(key -> grayCheckpoint)
                 .map(key -> readPublished(key, hidden))
                 .toArray(CompletableFuture[]::new);
-        CompletableFuture<Boolean> complete = CompletableFuture.allOf(reads).handle((nothing, failure) -> {
+        CompletableFuture<Boolean> accepted = reads.length == 0
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.allOf(reads).thenCompose(_ -> store.wouldAccept(hidden));
+        CompletableFuture<Boolean> complete = accepted.handle((usable, failure) -> {
             // A key that a stale view fails to find may be lost rather than unpublished.
             boolean live = leaving || store.state() != ConfigView.State.STALE;
-            if (failure == null && (reads.length == 0 || (canRead() && live && store.wouldAccept(hidden)))) {
+            if (failure == null && usable && (reads.length == 0 || (canRead() && live))) {
                 published.addAll(hidden);
                 previous = current;
                 current = published;

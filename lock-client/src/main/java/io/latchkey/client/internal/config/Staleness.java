@@ -27,12 +27,14 @@ final class Staleness {
 
     private volatile @Nullable StaleCause withheld;
     private final CompletableFuture<Void> firstDenial = new CompletableFuture<>();
+    private final Runnable completeFirstDenial;
 
     /** Reads the snapshot file on the calling thread. */
     Staleness(ZkSession session, KeyPath prefix, LocalKeyTable store, @Nullable SnapshotPersister snapshots) {
         this.session = session;
         this.prefix = prefix;
         this.store = store;
+        this.completeFirstDenial = () -> firstDenial.complete(null);
         this.startOver = ". To continue without those keys, "
                 + (snapshots == null ? "" : "delete " + snapshots.file() + " and ") + "restart the application";
         this.saved = snapshots == null ? null : snapshots.read();
@@ -73,7 +75,7 @@ final class Staleness {
                         ? "permission denied: the client may not read '" + prefix.key() + "'" + fix
                         : "permission denied: the client may no longer read keys of '" + prefix.key()
                                 + "' that it has received" + fix + startOver));
-        firstDenial.complete(null);
+        store.whenChecked(completeFirstDenial);
     }
 
     /** @param keys relative to the view, or empty if the server does not name them */
@@ -97,7 +99,7 @@ final class Staleness {
         withheld = cause;
         store.markStale();
         if (saved != null && !saved.keys().isEmpty()) {
-            store.load(saved);
+            store.load(saved, () -> {});
         }
         saved = null;
     }
