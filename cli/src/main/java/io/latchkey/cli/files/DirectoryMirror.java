@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -53,6 +54,9 @@ final class DirectoryMirror implements MirroredFiles {
     private @Nullable SharedMap<String, FileContent> mirrored;
 
     private boolean recheck;
+
+    /** The contents by path, and the paths to delete. */
+    private record Plan(SortedMap<String, FileContent> wanted, List<String> gone) {}
 
     private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> output) throws IOException {
         this.folder = new DirectoryWriter(root);
@@ -140,43 +144,61 @@ final class DirectoryMirror implements MirroredFiles {
 
     @Override
     public List<String> update(SharedMap<String, FileContent> values) throws IOException {
-        SortedMap<String, FileContent> replacements = replacements(values);
+        Plan known = planChanges(values);
         mirrored = null;
         recheck = false;
-        List<String> changed;
-        if (replacements != null) {
-            changed = write(replacements, List.of());
-        } else {
-            SortedMap<String, FileContent> wanted = toPaths(values);
-            changed = write(
-                    wanted,
-                    files.stream().filter(path -> !wanted.containsKey(path)).toList());
-            written.keySet().retainAll(wanted.keySet());
-        }
+        Plan plan = known == null ? planAll(values) : known;
+        List<String> changed = write(plan.wanted(), plan.gone());
+        plan.gone().forEach(written::remove);
         mirrored = values;
         return changed;
     }
 
-    /**
-     * Returns the new contents by path if the layout stays as it is. That is not the case if a key or a file has come or
-     * gone, because the path of a key depends on the others.
-     */
-    private @Nullable SortedMap<String, FileContent> replacements(SharedMap<String, FileContent> values)
-            throws IOException {
+    private Plan planAll(SharedMap<String, FileContent> values) throws IOException {
+        SortedMap<String, FileContent> wanted = toPaths(values);
+        return new Plan(
+                wanted, files.stream().filter(path -> !wanted.containsKey(path)).toList());
+    }
+
+    /** Plans only the keys that have changed. Returns null if other files may have to change too. */
+    private @Nullable Plan planChanges(SharedMap<String, FileContent> values) throws IOException {
         SharedMap<String, FileContent> before = mirrored;
         if (before == null) {
             return null;
         }
-        SortedMap<String, FileContent> replacements = new TreeMap<>();
-        for (String key : values.differences(before)) {
-            String path = written.containsKey(key) ? key : KeyPathMapper.folderValuePath(key);
+        SortedMap<String, FileContent> wanted = new TreeMap<>();
+        List<String> gone = new ArrayList<>();
+        SortedSet<String> keys = new TreeSet<>(values.differences(before));
+        for (String key : keys) {
             FileContent content = values.get(key);
-            if (content == null || !before.containsKey(key) || !written.containsKey(path) || !folder.isFile(path)) {
+            boolean isNew = !before.containsKey(key);
+            String path = isNew || written.containsKey(key) ? key : KeyPathMapper.folderValuePath(key);
+            // On a case-insensitive file system, the path of a new key also exists if another key has it.
+            boolean asExpected = isNew ? !folder.exists(path) : written.containsKey(path) && folder.isFile(path);
+            if (!asExpected || ((isNew || content == null) && affectsOthers(key, before, values))) {
                 return null;
+            } else if (content == null) {
+                gone.add(path);
+            } else {
+                wanted.put(path, content);
             }
-            replacements.put(path, content);
         }
-        return (recheck || replacements.isEmpty()) && !areFilesIntact() ? null : replacements;
+        boolean usable = folder.removeUnwritable(wanted, List.of()).isEmpty()
+                && ((!recheck && !keys.isEmpty()) || areFilesIntact());
+        return usable ? new Plan(wanted, gone) : null;
+    }
+
+    /** Returns whether adding or deleting a key can move the file of another, or make room for a skipped one. */
+    private boolean affectsOthers(String key, Map<String, FileContent> before, Map<String, FileContent> after) {
+        return !skipped.isEmpty()
+                || hasFilesUnder(key)
+                || KeyPathMapper.folders(key).stream()
+                        .anyMatch(above -> before.containsKey(above) || after.containsKey(above));
+    }
+
+    private boolean hasFilesUnder(String path) {
+        String next = files.ceiling(path + "/");
+        return next != null && next.startsWith(path + "/");
     }
 
     /** Also restores the mode of secret files. */
@@ -312,9 +334,7 @@ final class DirectoryMirror implements MirroredFiles {
         }
         files.removeAll(pendingDeletions);
         for (String path : List.copyOf(folders.descendingSet())) { // Process nested directories first.
-            String next = files.ceiling(path + "/");
-            boolean used = next != null && next.startsWith(path + "/");
-            if (!used && folder.deleteEmptyFolder(path)) {
+            if (!hasFilesUnder(path) && folder.deleteEmptyFolder(path)) {
                 folders.remove(path);
             }
         }

@@ -6,9 +6,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,11 +52,7 @@ final class KeyPathMapper {
     /** Returns the path of each key. */
     static SortedMap<String, String> paths(Collection<String> keys) {
         Set<String> folders = new HashSet<>();
-        for (String key : keys) {
-            for (int slash = key.lastIndexOf('/'); slash > 0; slash = key.lastIndexOf('/', slash - 1)) {
-                folders.add(key.substring(0, slash));
-            }
-        }
+        keys.forEach(key -> folders.addAll(folders(key)));
         SortedMap<String, String> paths = new TreeMap<>();
         for (String key : keys) {
             if (("/" + key).endsWith(OWN_VALUE)) {
@@ -64,6 +62,15 @@ final class KeyPathMapper {
             paths.put(key, folders.contains(key) ? folderValuePath(key) : key);
         }
         return paths;
+    }
+
+    /** Returns the folders that contain a key, at any depth. */
+    static List<String> folders(String key) {
+        List<String> folders = new ArrayList<>();
+        for (int slash = key.lastIndexOf('/'); slash > 0; slash = key.lastIndexOf('/', slash - 1)) {
+            folders.add(key.substring(0, slash));
+        }
+        return folders;
     }
 
     /** Returns the path of the value of a key that is also this folder. */

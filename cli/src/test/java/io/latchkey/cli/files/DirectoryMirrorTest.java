@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -107,6 +108,23 @@ class DirectoryMirrorTest {
         mirror.recheck();
         assertThat(mirror.update(values)).containsExactly("a/.value", "c");
         assertThat(open().keys()).containsExactly("a", "a/b", "c");
+    }
+
+    @Test
+    void a_new_or_deleted_key_touches_only_its_file_until_the_next_check() throws IOException {
+        DirectoryMirror mirror = open();
+        SharedMap<String, FileContent> values =
+                SharedMap.<String, FileContent>empty().with(Map.of("a/b", FileContent.EMPTY, "c", FileContent.EMPTY));
+        mirror.update(values);
+        Files.delete(dir.resolve("c"));
+
+        values = values.with(Map.of("d/e", FileContent.EMPTY));
+        assertThat(mirror.update(values)).containsExactly("d/e");
+        values = values.with(Collections.singletonMap("a/b", null));
+        assertThat(mirror.update(values)).containsExactly("a/b");
+        assertThat(dir.resolve("a")).doesNotExist();
+        assertThat(mirror.update(values)).containsExactly("c");
+        assertThat(open().keys()).containsExactly("c", "d/e");
     }
 
     @Test

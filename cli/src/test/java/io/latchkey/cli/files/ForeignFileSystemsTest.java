@@ -11,10 +11,14 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests directory mirroring on in-memory Windows and macOS file systems. */
@@ -64,6 +68,48 @@ class ForeignFileSystemsTest {
             assertThat(read(directory)).isEqualTo(Map.of("a", "2"));
             assertThat(warnings).singleElement().asString().contains("'a:b', 'x/con.txt'; rename these keys");
         }
+    }
+
+    /** Only a case-sensitive file system has the same names regardless of the order in which keys arrive. */
+    @Test
+    void random_changes_and_deleted_files_leave_the_same_directory_as_a_first_sync() throws IOException {
+        List<String> keys = List.of("a", "a/b", "a/b/c", "a/d", "a.x", "A", "e/f/g", "e/f", "e/h", "i", "j/k", "j/l");
+        Random random = new Random(1);
+        try (FileSystem unix = Jimfs.newFileSystem(Configuration.unix())) {
+            Path directory = directory(unix);
+            DirectoryMirror mirror = DirectoryMirror.open(directory, "web", false, warnings::add);
+            SharedMap<String, FileContent> values = SharedMap.empty();
+            for (int step = 0; step < 500; step++) {
+                Map<String, @Nullable FileContent> changes = new HashMap<>();
+                for (int i = random.nextInt(3); i >= 0; i--) {
+                    FileContent content = FileContent.plain(new byte[] {(byte) ('0' + random.nextInt(3))});
+                    changes.put(keys.get(random.nextInt(keys.size())), random.nextBoolean() ? content : null);
+                }
+                Path victim = directory.resolve(keys.get(random.nextInt(keys.size())));
+                if (random.nextInt(4) == 0 && Files.isRegularFile(victim)) {
+                    Files.delete(victim);
+                    mirror.recheck();
+                }
+                values = values.with(changes);
+                mirror.update(values);
+
+                Path fresh = unix.getPath("/fresh" + step);
+                DirectoryMirror.open(fresh, "web", false, warnings::add).update(values);
+                assertThat(tree(directory)).as("step %d", step).isEqualTo(tree(fresh));
+            }
+        }
+    }
+
+    /** Includes the directories, and the manifest unless it lists nothing. */
+    private static Map<String, String> tree(Path directory) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path each : all.toList()) {
+                texts.put(directory.relativize(each).toString(), Files.isDirectory(each) ? "" : Files.readString(each));
+            }
+        }
+        texts.values().removeIf(text -> text.contains("\"files\" : [ ]"));
+        return texts;
     }
 
     @Test
