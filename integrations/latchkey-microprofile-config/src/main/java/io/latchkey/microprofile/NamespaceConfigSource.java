@@ -236,7 +236,9 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         KeyProperties next = release.with(pending);
         SortedMap<String, String> found = new TreeMap<>(malformed);
         for (String key : pending.keySet()) {
-            next.key(key).properties().keySet().stream()
+            // A property that the key no longer defines can have another key's value now.
+            Stream.of(next, release)
+                    .flatMap(each -> each.key(key).properties().keySet().stream())
                     .flatMap(name -> reads.fault(name, next.properties().getOrDefault(name, "")).stream())
                     .findFirst()
                     .ifPresent(fault -> found.put(key, fault));

@@ -161,6 +161,20 @@ class MicroProfileConfigTest {
     }
 
     @Test
+    void deletion_that_uncovers_an_unusable_value_is_refused() throws Exception {
+        publish("covered/a.properties", "max=many");
+        publish("covered/max", "20");
+        Config config = config("covered");
+        assertThat(config.getValue("max", int.class)).isEqualTo(20);
+        admin.remove("covered/max").toCompletableFuture().join();
+        awaitDelivery("covered", "'max' cannot be converted");
+        assertThat(config.getValue("max", int.class)).isEqualTo(20);
+        publish("covered/a.properties", "max=30");
+        await(config, "max", "30");
+        close(config);
+    }
+
+    @Test
     void ciphertext_without_a_key_fails_startup_unless_it_is_passed_through() throws Exception {
         publish("sealed/db.properties", "password={cipher}AAAA");
         assertThatThrownBy(() -> config("optional:sealed")).hasMessageContaining("no encryption key");
