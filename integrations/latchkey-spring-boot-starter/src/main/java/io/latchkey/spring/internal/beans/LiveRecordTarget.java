@@ -48,10 +48,11 @@ final class LiveRecordTarget<T> implements RefreshTarget {
         proposed = null;
 
         try {
-            T fresh = inputs(round.since(accepted)).isEmpty()
+            boolean reordered = round.desired.isReorderedSince(accepted, prefix); // Equal maps can differ in order.
+            T fresh = inputs(round.since(accepted)).isEmpty() && !reordered
                     ? current
                     : round.reads.trace(record.bound, () -> binder.bind(record.name, handle.type));
-            T value = fresh.equals(current) ? current : fresh;
+            T value = fresh.equals(current) && !reordered ? current : fresh;
             round.write(() -> {
                 handle.propose(value, round.desired);
                 proposed = round.desired;

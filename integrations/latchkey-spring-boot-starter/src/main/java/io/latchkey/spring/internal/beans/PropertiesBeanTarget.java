@@ -161,6 +161,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         boolean affected = !inputs(round.since(compared)).isEmpty()
                 || slots.values().stream()
                         .anyMatch(slot -> slot.blocked != null
+                                || slot.isReorderedIn(round.desired)
                                 || !slot.inputs(round.since(slot.snapshot)).isEmpty());
         Map<PropertySlot, @Nullable Object> values = new LinkedHashMap<>();
         if (affected) {
@@ -189,7 +190,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
         Rejection.Inputs inputs = changes -> changes.affecting(slot.name, lookups);
         try {
             Object value = round.reads.trace(lookups, () -> slot.desired(round, handler));
-            if (inputs.apply(round.since(slot.snapshot)).isEmpty()) {
+            if (inputs.apply(round.since(slot.snapshot)).isEmpty() && !slot.isReorderedIn(round.desired)) {
                 return;
             }
             if (slot.property.setter() != null

@@ -63,6 +63,10 @@ final class PropertySlot {
         return changes.affecting(name, lookups);
     }
 
+    boolean isReorderedIn(PropertySnapshot desired) {
+        return Map.class.isAssignableFrom(property.type().toClass()) && desired.isReorderedSince(snapshot, name);
+    }
+
     @Nullable
     Object current() {
         try {

@@ -4,6 +4,7 @@ import io.latchkey.client.internal.config.SharedMap;
 import io.latchkey.spring.internal.document.ActivationCondition;
 import io.latchkey.spring.internal.document.PropertyDocument;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -263,6 +264,23 @@ public final class PropertySnapshot {
     /** Returns the wholes that the other snapshot defines differently. */
     public Set<ConfigurationPropertyName> changedWholes(PropertySnapshot other) {
         return byWhole.differences(other.byWhole);
+    }
+
+    /** Returns whether a file lists the properties under a name differently, which a bound map shows in its order. */
+    @SuppressWarnings("ReferenceEquality") // A file that has not changed is the same object.
+    public boolean isReorderedSince(PropertySnapshot earlier, ConfigurationPropertyName root) {
+        return documents.entrySet().stream().anyMatch(each -> {
+            PropertyDocument now = each.getValue();
+            PropertyDocument before = earlier.documents.getOrDefault(each.getKey(), now);
+            return now != before && now.key() != null && !namesUnder(root, now).equals(namesUnder(root, before));
+        });
+    }
+
+    private static List<ConfigurationPropertyName> namesUnder(ConfigurationPropertyName root, PropertyDocument file) {
+        return Arrays.stream(file.names())
+                .map(name -> ConfigurationPropertyName.adapt(name, '.'))
+                .filter(root::isAncestorOf)
+                .toList();
     }
 
     /** For each property, all its spellings in the source of highest precedence that defines it. */

@@ -7,6 +7,7 @@ import io.latchkey.client.ConfigValue;
 import io.latchkey.client.Registration;
 import io.latchkey.spring.ConfigurationChanged;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -67,12 +68,43 @@ class LiveRecordTest extends ApplicationFixture {
         volatile int batch;
     }
 
+    @ConfigurationProperties("web")
+    record Routes(Map<String, String> rules) {}
+
+    @ConfigurationProperties("web")
+    static class MutableRoutes {
+        private final Map<String, String> rules = new LinkedHashMap<>();
+
+        public Map<String, String> getRules() {
+            return rules;
+        }
+    }
+
+    @EnableConfigurationProperties(MutableRoutes.class)
+    record Router(ConfigValue<Routes> live, MutableRoutes mutable) {}
+
     private Orders orders() {
         return context.getBean(Orders.class);
     }
 
     private Pool pool() {
         return orders().pool().get();
+    }
+
+    @Test
+    void maps_follow_a_file_that_only_changes_the_order_of_their_entries() throws Exception {
+        given("a.yaml", "web.rules: {all: allow, admin: deny}");
+        start(Router.class);
+        Router router = context.getBean(Router.class);
+
+        assertThat(put("a.yaml", "web.rules: {admin: deny, all: allow}")).contains(APPLIED);
+        assertThat(router.mutable().getRules().keySet()).containsExactly("admin", "all");
+        Routes routes = router.live().get();
+        assertThat(routes.rules().keySet()).containsExactly("admin", "all");
+
+        assertThat(put("a.yaml", "other: 1\nweb.rules: {admin: deny, all: allow}"))
+                .contains(APPLIED);
+        assertThat(router.live().get()).isSameAs(routes);
     }
 
     @Test
