@@ -3,7 +3,6 @@ package io.latchkey.cli.config.publish;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.api.plan.PlanStep;
 import io.latchkey.server.api.rollout.RolloutEvent;
@@ -55,8 +54,9 @@ record EmergencyWarnings(ApiClient client, ChangePlan plan, boolean dryRun, Cons
                 + undone.release() + reason(undone.comment());
         if (undone.rollback() && plan.declaration() != null) {
             String namespace = plan.to().namespace();
-            message += ". Revert the change in the source, or first undo the rollback with: latchkey rollback "
-                    + KeyName.shellQuote(namespace) + " --release " + undone.release();
+            // Undoing the whole rollback would also publish the bad values of its other keys.
+            message += ". Revert the change in the source. If it is intended, first make it with 'latchkey put' or"
+                    + " 'latchkey rm'";
             if (!dryRun) {
                 throw new CliException(ExitCode.CONFLICT, namespace + ": " + message + ". Nothing was changed");
             }

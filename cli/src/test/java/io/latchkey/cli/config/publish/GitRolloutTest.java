@@ -351,14 +351,32 @@ class GitRolloutTest {
         assertThat(apply(ExitCode.OK, "--dry-run")).contains("WARNING: " + undoes);
         for (String value : List.of("2", "3")) {
             commit("undone", value);
-            assertThat(apply(ExitCode.CONFLICT)).contains(undoes, "latchkey rollback undone --release 4");
+            assertThat(apply(ExitCode.CONFLICT)).contains(undoes, "'latchkey put'");
         }
         assertThat(server.runOk("get", "undone/max").strip()).isEqualTo("1");
 
-        server.runOk("rollback", "undone", "--release", "4");
+        server.runOk("put", "undone/max", "3");
         assertThat(apply(ExitCode.OK)).contains("nothing to change");
         commit("undone", "4");
         assertThat(apply(ExitCode.OK)).doesNotContain("undoes");
+    }
+
+    @Test
+    void one_change_of_a_rolled_back_commit_can_be_repeated_without_the_others() throws Exception {
+        commit("mixed", "1");
+        Path old = Files.writeString(checkout.resolve("mixed/old"), "unused");
+        apply(ExitCode.OK);
+        commit("mixed", "bad");
+        Files.delete(old);
+        apply(ExitCode.OK, "--prune");
+        server.runOk("rollback", "mixed", "--release", "2");
+
+        commit("mixed", "1");
+        assertThat(apply(ExitCode.CONFLICT, "--prune"))
+                .contains("changing old undoes", "'latchkey rm'")
+                .doesNotContain("latchkey rollback");
+        server.runOk("rm", "mixed/old");
+        assertThat(apply(ExitCode.OK, "--prune")).contains("nothing to change");
     }
 
     @Test
