@@ -60,6 +60,13 @@ class CliTest {
     }
 
     @Test
+    void unreachable_secured_cluster_does_not_suggest_a_development_server() throws IOException {
+        CliRun run = CliRun.of("status", "--api", "https://127.0.0.1:" + Ports.free());
+        assertThat(run.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(run.err()).contains("that the servers are running").doesNotContain("latchkey dev");
+    }
+
+    @Test
     void unreachable_server_prints_one_line_with_advice() throws IOException {
         String api = "http://127.0.0.1:" + Ports.free();
         for (String[] command : new String[][] {

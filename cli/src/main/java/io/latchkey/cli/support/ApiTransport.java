@@ -112,7 +112,7 @@ final class ApiTransport {
     /** Suggests starting a server only if all were tried, because the others may be running. */
     String cannotConnect(List<URI> tried) {
         return ConnectionFailures.cannotConnect(tried)
-                + (tried.size() == listed ? ConnectionFailures.START_ADVICE : "");
+                + (tried.size() == listed ? ConnectionFailures.startAdvice(tried) : "");
     }
 
     /** Returns the servers, starting with the one that last responded. */

@@ -9,10 +9,14 @@ import javax.net.ssl.SSLHandshakeException;
 
 /** Describes why a server could not be reached, with advice. */
 final class ConnectionFailures {
-    static final String START_ADVICE =
-            "; specify a running server with --api, or, without a cluster, start one with: bin/latchkey dev";
-
     private ConnectionFailures() {}
+
+    /** A development server has no TLS, so it cannot replace a server at an HTTPS address. */
+    static String startAdvice(List<URI> requested) {
+        return requested.stream().anyMatch(node -> "https".equals(node.getScheme()))
+                ? "; check the address, and that the servers are running. A new cluster opens its ports once all its servers have started"
+                : "; specify a running server with --api, or, without a cluster, start one with: bin/latchkey dev";
+    }
 
     /** @param requested all servers tried, which are listed because none is more relevant than another */
     static String cannotConnect(List<URI> requested) {
