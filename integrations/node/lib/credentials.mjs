@@ -24,7 +24,8 @@ function readToken(file) {
     throw new TypeError(`cannot read the access token from ${file}: ${e.message}`);
   }
   if (token && /^[!-~]{1,4096}$/.test(token)) return token;
-  throw new TypeError(`${file} must contain only the access token, on one line`);
+  const found = token === "" ? ", but has no text" : "";
+  throw new TypeError(`${file} must contain only the access token, on one line${found}`);
 }
 
 /** The client's access token. New content of its file replaces the token only after a server has accepted it. */

@@ -177,6 +177,7 @@ test("an unusable token or certificate file fails the creation of the client", (
   t.after(() => rmSync(directory, { recursive: true }));
   writeFileSync(join(directory, "empty"), "");
   writeFileSync(join(directory, "text"), "neither a token\nnor a certificate");
+  assert.throws(() => new Client(API, { tokenFile: join(directory, "empty") }), /has no text/);
   const variables = { tokenFile: "LATCHKEY_TOKEN_FILE", certFile: "LATCHKEY_CERT", caFile: "LATCHKEY_CA" };
   for (const file of ["missing", "empty", "text", "."].map((name) => join(directory, name))) {
     const namesFile = (e) => e instanceof TypeError && e.message.includes(file);

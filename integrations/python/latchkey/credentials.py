@@ -31,7 +31,8 @@ def _read_token(file: str) -> str:
     except OSError as e:
         raise ValueError(f"cannot read the access token from {file}: {e.strerror}") from None
     if not re.fullmatch(r"[!-~]{1,4096}", token):
-        raise ValueError(f"{file} must contain only the access token, on one line")
+        found = "" if token else ", but has no text"
+        raise ValueError(f"{file} must contain only the access token, on one line{found}")
     return token
 
 

@@ -159,6 +159,7 @@ class UnusableFileTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             pathlib.Path(directory, "empty").touch()
             pathlib.Path(directory, "text").write_text("neither a token\nnor a certificate")
+            self.assertRaisesRegex(ValueError, "has no text", latchkey.Client, token_file=f"{directory}/empty")
             for name, (option, variable) in itertools.product(["missing", "empty", "text", "."], variables.items()):
                 file = os.path.join(directory, name)
                 with self.subTest(option=option, file=name):

@@ -159,6 +159,7 @@ class CredentialOptionsTest {
                 .isEqualTo("latchkey ls: cannot read the token from " + none + ": file not found\n");
         assertThat(run("ls", "--token-file", file("other", "x".repeat(10_000))).err())
                 .endsWith("other is too long; it must contain only the token\n");
+        assertThat(run("ls", "--token-file", file("blank", "\n")).err()).contains("blank is empty");
         assertThat(sent).isEmpty();
     }
 

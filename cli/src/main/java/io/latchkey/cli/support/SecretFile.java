@@ -50,7 +50,10 @@ public final class SecretFile {
         if (secret.length() > CHARS_MAX) {
             throw new CliException(file + " is too long; it must contain only " + what);
         }
-        if (secret.isBlank() || secret.lines().count() > 1) {
+        if (secret.isBlank()) {
+            throw new CliException(file + " is empty; it must contain only " + what + ", on one line");
+        }
+        if (secret.lines().count() > 1) {
             throw new CliException(file + " must contain only " + what + ", on one line");
         }
         return secret;
