@@ -51,7 +51,7 @@ public final class QuorumDiagnosis {
             return "the data directory is empty, and bootstrap.backupFile is set only on " + names(restoring)
                     + "; set it on all servers or on none";
         }
-        String missing = unreachable.isEmpty() ? "" : "Cannot reach " + names(unreachable) + ". ";
+        String missing = unreachable.isEmpty() ? "" : "No response from " + names(unreachable) + ". ";
         if (!hasData) {
             return "the data directory is empty. " + missing + "A new cluster starts once all its servers are running."
                     + " An existing cluster admits this server once it has a leader";
@@ -70,7 +70,9 @@ public final class QuorumDiagnosis {
                 .toList();
         String cause = "quorum lost: the data of " + names(lost)
                 + " is lost, so no leader can be elected, and waiting does not help. "
-                + (unreachable.isEmpty() ? "" : "Cannot reach " + names(unreachable) + ", which may have newer data. ");
+                + (unreachable.isEmpty()
+                        ? ""
+                        : "No response from " + names(unreachable) + ", which may have newer data. ");
         if (survivors.isEmpty()) {
             return cause + "No connected server has a usable copy. To restore a backup, " + RESTORE;
         }

@@ -40,7 +40,7 @@ class QuorumDiagnosisTest {
         QuorumDiagnosis diagnosis = new QuorumDiagnosis(THREE, Map.of(1, survivor(1, 5), 2, EMPTY), true);
 
         assertThat(diagnosis.isQuorumLost()).isFalse();
-        assertThat(diagnosis.message()).contains("Cannot reach server 3", "--without-leader");
+        assertThat(diagnosis.message()).contains("No response from server 3", "--without-leader");
     }
 
     @Test
