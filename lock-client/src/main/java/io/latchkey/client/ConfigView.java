@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The view always has one whole release. If a new value cannot be decrypted, or a getter, handle or record that the
  * application has used cannot convert it, the view keeps all previous values and reports the changes as refused. They
- * arrive together once no published value is unusable. A record constructor or factory method that blocks delays
- * this view's changes, but not the client's session.
+ * arrive together once no published value is unusable. A record constructor or factory method that blocks does not
+ * endanger the session: after half a second, the client continues, and only this view's changes wait.
  *
  * <p>Only a deletion or a restored backup removes a key. If the client may no longer read one of the view's keys, or
  * the cluster has lost it, the view keeps all values and is stale; see {@link #staleCause}.

@@ -125,6 +125,18 @@ class BoundConfigTest {
     }
 
     @Test
+    void record_has_a_value_when_its_own_client_has_published_it(ConfigClient client) throws Exception {
+        try (ConfigView view = client.view("own").ready(Waiting.DEADLINE)) {
+            ConfigValue<Endpoint> endpoint = view.bind("db", Endpoint.class);
+            for (int i = 0; i < 50; i++) {
+                String read = Waiting.get(client.publish("own/db.host", "host" + i)
+                        .thenApply(_ -> endpoint.get().host()));
+                assertThat(read).isEqualTo("host" + i);
+            }
+        }
+    }
+
+    @Test
     void blocked_constructor_delays_only_its_view(LatchkeyServer server, ConfigClient admin, LockClient locks)
             throws Exception {
         try (ConfigView view = ConfigClient.sharing(locks).view("slow").ready(Waiting.DEADLINE)) {

@@ -6,6 +6,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -35,11 +38,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The visible values always form one whole release. While any changed value is unusable, all changes are held back.
  *
  * <p>A check that runs the application's code, such as a record's constructor, does so on another thread. On the event
- * loop, it could delay the heartbeats until the session and its locks are lost. Later changes wait for it.
+ * loop, it could delay the heartbeats until the session and its locks are lost. The event loop still waits for it briefly,
+ * so that a change is visible before the write or the lock that follows it completes. Later changes wait until it ends.
  */
 final class LocalKeyTable {
     /** The version of a key that does not exist. */
     static final int ABSENT = -1;
+
+    /** Far longer than a check that does not block, and far shorter than a session timeout. */
+    private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final ValueResolver layers;
     private final Consumer<List<ConfigChange>> changes;
@@ -386,21 +393,37 @@ final class LocalKeyTable {
     private void check(ReleaseChecks.@Nullable Verdict earlier) {
         List<Update> release = List.copyOf(pending.values());
         List<ConfigChange> changed = new ArrayList<>(release.size());
-        SortedMap<String, String> unusable =
-                checks.tryCommit(release, entries, earlier, bindings -> commit(release, bindings, changed));
-        checking = unusable == null;
-        if (unusable == null) {
-            background.execute(() -> {
-                ReleaseChecks.Verdict verdict = checks.check(release, entries);
-                loop.execute(() -> onChecked(verdict));
-            });
-            return;
+        Consumer<List<Runnable>> commit = bindings -> commit(release, bindings, changed);
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        SortedMap<String, String> unusable = checks.tryCommit(release, entries, earlier, commit);
+        while (unusable == null) {
+            CompletableFuture<ReleaseChecks.Verdict> verdict =
+                    CompletableFuture.supplyAsync(() -> checks.check(release, entries), background);
+            if (!completesBy(verdict, deadline)) {
+                checking = true;
+                var _ = verdict.whenComplete((_, _) -> loop.execute(() -> onChecked(verdict.join())));
+                return;
+            }
+            unusable = checks.tryCommit(release, entries, verdict.join(), commit);
         }
+        checking = false;
         hold(unusable);
         if (ready.isDone() && !changed.isEmpty()) {
             changes.accept(changed);
         }
         notifyUpdated();
+    }
+
+    private static boolean completesBy(CompletableFuture<?> future, long deadlineNanos) {
+        CountDownLatch done = new CountDownLatch(1);
+        var _ = future.whenComplete((_, _) -> done.countDown());
+        long remaining = deadlineNanos - System.nanoTime();
+        try {
+            return remaining > 0 && done.await(remaining, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private void onChecked(ReleaseChecks.Verdict verdict) {
