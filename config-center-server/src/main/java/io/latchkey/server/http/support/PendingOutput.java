@@ -1,5 +1,7 @@
 package io.latchkey.server.http.support;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.common.FanOutScheduler;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.RateLimitedLogger;
@@ -25,6 +27,13 @@ public final class PendingOutput {
     final MemoryLedger ledger;
     final FanOutScheduler writes;
     private final Map<Integer, List<Payload>> byLength = new HashMap<>();
+    /** Lets a buffer that goes to many clients be compared only once. */
+    private final Cache<Buffer, Payload> byIdentity = Caffeine.newBuilder()
+            .weakKeys()
+            .weakValues()
+            .executor(Runnable::run)
+            .build();
+
     private final Set<ResponseQueue> busy = new HashSet<>();
 
     /** A large buffer with its reference count. */
@@ -50,14 +59,12 @@ public final class PendingOutput {
      *
      * @param urgent whether the payload may exceed the limit, up to twice its size
      */
-    @SuppressWarnings("ReferenceEquality") // Avoids comparing the contents.
     @Nullable
     Payload retain(Buffer bytes, boolean urgent) {
-        for (Payload known : byLength.getOrDefault(bytes.length(), List.of())) {
-            if (known.bytes == bytes || known.bytes.equals(bytes)) {
-                known.references++;
-                return known;
-            }
+        Payload known = find(bytes);
+        if (known != null) {
+            known.references++;
+            return known;
         }
         Reservation memory = urgent && !ledger.responses.isOverdrawn()
                 ? ledger.responses.reserve(bytes.length())
@@ -67,7 +74,22 @@ public final class PendingOutput {
         }
         Payload payload = new Payload(bytes, memory);
         byLength.computeIfAbsent(bytes.length(), length -> new ArrayList<>(1)).add(payload);
+        byIdentity.put(bytes, payload);
         return payload;
+    }
+
+    private @Nullable Payload find(Buffer bytes) {
+        Payload earlier = byIdentity.getIfPresent(bytes);
+        if (earlier != null && earlier.references > 0) {
+            return earlier;
+        }
+        for (Payload known : byLength.getOrDefault(bytes.length(), List.of())) {
+            if (known.bytes.equals(bytes)) {
+                byIdentity.put(bytes, known);
+                return known;
+            }
+        }
+        return null;
     }
 
     void release(Payload payload) {

@@ -36,6 +36,20 @@ class PendingOutputTest {
     }
 
     @Test
+    void buffer_for_many_clients_is_compared_once_while_its_payload_is_pending() {
+        PendingOutput.Payload first = output.retain(megabyte('a'), false);
+        Buffer shared = megabyte('a');
+        assertThat(output.retain(shared, false)).isSameAs(first);
+
+        shared.setByte(0, (byte) 'b'); // Only a second comparison would notice.
+        assertThat(output.retain(shared, false)).isSameAs(first);
+
+        List.of(first, first, first).forEach(output::release);
+        assertThat(output.retain(shared, false)).isNotSameAs(first);
+        assertThat(ledger.responses.used()).isEqualTo(MB);
+    }
+
+    @Test
     void at_the_limit_only_shared_and_urgent_payloads_are_accepted() {
         for (char content = 'a'; content <= 'd'; content++) {
             assertThat(output.retain(megabyte(content), false)).isNotNull();
