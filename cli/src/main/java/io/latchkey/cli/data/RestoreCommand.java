@@ -109,7 +109,7 @@ public final class RestoreCommand extends PrintingCommand {
         if (keys.wanted()) {
             return print(keys.publish(backup, humanOutput(), this::printNote, this::print));
         }
-        ServerDataOptions.DataDirectories to = data.find(context());
+        ServerDataOptions.DataDirectories to = data.find(context(), replace);
         try {
             BackupRestore.RestoreResult done = new BackupRestore(this::printNote)
                     .run(backup, to.dataDir(), to.logDir(), new BackupRestore.Options(epoch, replace, revokeTokens));

@@ -213,10 +213,15 @@ final class ServerDataOptions {
 
     /** @throws CliException if the directory is ambiguous; the message names the option to use */
     DataDirectories find(ProcessContext context) {
-        return dataDir == null ? configured(context) : typed(dataDir, context);
+        return find(context, false);
     }
 
-    private DataDirectories configured(ProcessContext context) {
+    /** @param replacing whether the user expects existing data, so that a missing ./data is the wrong directory */
+    DataDirectories find(ProcessContext context, boolean replacing) {
+        return dataDir == null ? configured(context, replacing) : typed(dataDir, context);
+    }
+
+    private DataDirectories configured(ProcessContext context, boolean replacing) {
         LaunchSpec ofService;
         DataDirectories place;
         try {
@@ -232,6 +237,10 @@ final class ServerDataOptions {
         if (config == null && ofService != null && !here.equals(place.dataDir()) && ImportTarget.hasData(here, here)) {
             throw ambiguous("the local service stores its data in " + place.dataDir() + ", but " + here
                     + " also contains server data");
+        }
+        if (config == null && ofService == null && replacing && here.equals(place.dataDir()) && Files.notExists(here)) {
+            throw ambiguous("cannot find the data directory to replace: this host has no Latchkey service, and " + here
+                    + " does not exist");
         }
         return place;
     }

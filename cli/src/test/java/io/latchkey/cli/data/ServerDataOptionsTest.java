@@ -38,6 +38,8 @@ class ServerDataOptionsTest {
         workingDir = Files.createDirectory(dir.resolve("here"));
     }
 
+    private boolean replacing;
+
     private DataDirectories find(String... options) {
         return find(Map.of(), options);
     }
@@ -48,7 +50,7 @@ class ServerDataOptionsTest {
         ServerDataOptions data = new ServerDataOptions(
                 new Service(installed, home, dir.resolve("systemctl").toString()));
         new CommandLine(data).parseArgs(options);
-        return data.find(context);
+        return data.find(context, replacing);
     }
 
     private void install(String data) throws IOException {
@@ -183,6 +185,16 @@ class ServerDataOptionsTest {
     void invalid_service_configuration_fails_instead_of_using_a_default() throws Exception {
         install("  dri: data\n");
         assertThatThrownBy(this::find).isInstanceOf(CliException.class).hasMessageContaining("dri");
+    }
+
+    @Test
+    void default_directory_is_replaced_only_if_it_exists() throws IOException {
+        replacing = true;
+        assertThatThrownBy(this::find).hasMessageContainingAll("does not exist", "--data-dir");
+        assertThat(find(Map.of("LATCHKEY_DATA_DIR", "/volume")).dataDir()).isEqualTo(Path.of("/volume"));
+
+        Path data = Files.createDirectory(workingDir.resolve("data"));
+        assertThat(find().dataDir()).isEqualTo(data);
     }
 
     @Test
