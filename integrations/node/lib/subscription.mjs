@@ -11,8 +11,7 @@ const HELD_MAX = 1_000; // keys per request
 /** Fetches the values under a prefix for one run of a view's update loop, and reports their delivery status. */
 export class Subscription {
   #context;
-  #path;
-  #prefix;
+  #name;
   #id = randomUUID();
   #binding = new Binding();
   #sequence = 0;
@@ -23,11 +22,10 @@ export class Subscription {
   #lastRejections;
 
   /** @param {(failure: string) => object[]} lastRejections returns the rejections to report when the view stops */
-  constructor(context, path, prefix, lastRejections) {
+  constructor(context, name, lastRejections) {
     this.#lastRejections = lastRejections;
     this.#context = context;
-    this.#path = path;
-    this.#prefix = prefix;
+    this.#name = name;
   }
 
   /** Waits for a change. Resolves to the values, which are the same object if nothing changed. */
@@ -72,9 +70,9 @@ export class Subscription {
 
   #request(fields) {
     const { application, owner: instance, labels } = this.#context;
-    const identity = { id: this.#id, sequence: ++this.#sequence, prefix: this.#prefix, application, instance, labels };
+    const identity = { id: this.#id, sequence: ++this.#sequence, prefix: this.#name.key, application, instance, labels };
     const body = { ...identity, ...fields };
-    return { method: "POST", path: this.#path + "/subscriptions", body, binding: this.#binding };
+    return { method: "POST", path: this.#name.path + "/subscriptions", body, binding: this.#binding };
   }
 
   /** A reload also omits hidden and lost keys. It is repeated with their names, which the server then rejects. */
@@ -87,6 +85,9 @@ export class Subscription {
         const request = this.#request({ cursor, waitMs, held: this.#omitted, ...report });
         const page = await this.#context.cluster.attempt(request, waitMs + timeout, signal);
         this.#leaveTimeout = RESPONSE_GRACE;
+        if (page.namespaceExists === false) {
+          this.#context.log("warn", `namespace ${this.#name.namespace} does not exist, so its getters return their fallbacks`);
+        }
         fresh = this.#apply(page.reset ? new Release() : fresh, page.changes);
         reloaded ||= page.reset;
         ({ cursor, more } = page);
@@ -104,11 +105,12 @@ export class Subscription {
   #apply(values, changes) {
     const updates = [];
     const { decrypt } = this.#context;
+    const prefix = this.#name.key;
     for (const change of changes) {
       const { key, value, version } = change;
       if (value == null && isGray(change)) updates.push([key, { version }]); // the application can reject a gray deletion
       else if (value == null) updates.push([key, undefined]);
-      else if (!this.#prefix || `${key}/`.startsWith(`${this.#prefix}/`)) updates.push([key, decodeEntry(change, decrypt)]);
+      else if (!prefix || `${key}/`.startsWith(`${prefix}/`)) updates.push([key, decodeEntry(change, decrypt)]);
     }
     return values.updated(updates);
   }

@@ -304,7 +304,7 @@ export class View {
   }
 
   async #run(stop) {
-    const subscription = new Subscription(this.#context, this.#name.path, this.#name.key, (failure) => {
+    const subscription = new Subscription(this.#context, this.#name, (failure) => {
       this.#saveLastSnapshot();
       if (failure) this.#status.reportUnhealthy(`crashed: ${failure}`);
       return this.#status.rejections().slice(-REJECTIONS_MAX);

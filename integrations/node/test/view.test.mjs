@@ -21,6 +21,11 @@ scenario("an async listener delays the acknowledgment, and can reject the change
   await states();
 });
 
+scenario("a missing namespace is logged", async ({ name, client, logged }) => {
+  await client.view(name).ready(LONG);
+  assert.deepEqual(logged, [`latchkey: namespace ${name} does not exist, so its getters return their fallbacks`]);
+});
+
 scenario("a view is stale during an outage and recovers", async ({ name, connect, proxy, publish }) => {
   let response;
   const view = await connect(await proxy(() => response), { retryTimeout: Infinity }).view(name).ready(LONG);

@@ -28,6 +28,7 @@ class _Subscription:
     def __init__(self, client: _Connection, namespace: str, prefix: str, reachable: bool) -> None:
         self._client = client
         self._path = "namespaces/" + quote(namespace, safe="")
+        self._namespace = namespace
         self._prefix = prefix
         self._id = uuid.uuid4().hex
         self._binding = _Binding()
@@ -103,6 +104,8 @@ class _Subscription:
             self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
             raise
         self._leave_timeout = _RESPONSE_GRACE
+        if page.get("namespaceExists") is False:
+            _log.warning("namespace %s does not exist, so its getters return their fallbacks", self._namespace)
         return page
 
     def _apply(self, values: _Release, changes: List[Dict[str, Any]]) -> _Release:

@@ -21,6 +21,11 @@ class ViewTest(Base):
         view.close()
         self.await_states()
 
+    def test_a_missing_namespace_is_logged(self):
+        with self.assertLogs("latchkey") as logs:
+            self.assertEqual(self.client.view(self.name).ready(LONG).get_int("pool", 20), 20)
+        self.assertIn(f"namespace {self.name} does not exist", logs.output[0])
+
     def test_an_unusable_value_holds_back_the_whole_release(self):
         def release(*changes):
             api("POST", f"namespaces/{self.name}/releases", {"changes": list(changes)})
