@@ -32,6 +32,7 @@ class Application {
     this.id = this.first.slice(3, 11);
     symlinkSync("..data/token", this.file);
     this.swapLink(this.first);
+    await admin("PUT", `namespaces/${this.name}`);
     this.client = this.connect({ tokenFile: this.file });
     this.view = await this.client.view(this.name).ready(LONG);
     this.lease = await this.client.lock(this.name).acquire();
