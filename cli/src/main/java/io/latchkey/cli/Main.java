@@ -16,12 +16,14 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The entry point, and the only class that reads the platform's environment or exits the process. */
@@ -84,6 +86,8 @@ public final class Main {
         if (plain != null) {
             return plain;
         }
+        // Jackson needs this class, whose initializer takes a twentieth of a short command to compute powers of five.
+        Thread.ofPlatform().daemon().start(() -> Objects.requireNonNull(BigDecimal.ONE));
         StandardOutput output = new StandardOutput();
         PrintWriter out = new StandardWriter(output, 1);
         int code = LatchkeyCommand.execute(
