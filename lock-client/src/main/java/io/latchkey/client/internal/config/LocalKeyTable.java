@@ -6,7 +6,6 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +45,9 @@ final class LocalKeyTable {
     static final int ABSENT = -1;
 
     /** Far longer than a check that does not block, and far shorter than a session timeout. */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final long PATIENCE_MILLIS = 500;
+    /** A check is repeated if the application reads a key for the first time meanwhile. */
+    private static final int ATTEMPTS_MAX = 3;
 
     private final ValueResolver layers;
     private final Consumer<List<ConfigChange>> changes;
@@ -394,12 +395,11 @@ final class LocalKeyTable {
         List<Update> release = List.copyOf(pending.values());
         List<ConfigChange> changed = new ArrayList<>(release.size());
         Consumer<List<Runnable>> commit = bindings -> commit(release, bindings, changed);
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
         SortedMap<String, String> unusable = checks.tryCommit(release, entries, earlier, commit);
-        while (unusable == null) {
+        for (int attempt = 1; unusable == null; attempt++) {
             CompletableFuture<ReleaseChecks.Verdict> verdict =
                     CompletableFuture.supplyAsync(() -> checks.check(release, entries), background);
-            if (!completesBy(verdict, deadline)) {
+            if (attempt > ATTEMPTS_MAX || !completesSoon(verdict)) {
                 checking = true;
                 var _ = verdict.whenComplete((_, _) -> loop.execute(() -> onChecked(verdict.join())));
                 return;
@@ -414,12 +414,11 @@ final class LocalKeyTable {
         notifyUpdated();
     }
 
-    private static boolean completesBy(CompletableFuture<?> future, long deadlineNanos) {
+    private static boolean completesSoon(CompletableFuture<?> future) {
         CountDownLatch done = new CountDownLatch(1);
         var _ = future.whenComplete((_, _) -> done.countDown());
-        long remaining = deadlineNanos - System.nanoTime();
         try {
-            return remaining > 0 && done.await(remaining, TimeUnit.NANOSECONDS);
+            return done.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
