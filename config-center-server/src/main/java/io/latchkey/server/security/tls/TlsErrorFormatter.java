@@ -2,7 +2,9 @@ package io.latchkey.server.security.tls;
 
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes why a TLS connection failed, without revealing the data it carried. */
@@ -26,7 +28,11 @@ public final class TlsErrorFormatter {
 
     /** Returns whether the failure only means that the peer has disconnected. */
     public static boolean isDisconnect(Throwable failure) {
-        return failure instanceof ClosedChannelException || failure.getCause() instanceof ClosedChannelException;
+        Throwable cause = failure.getCause();
+        // Netty wraps the error of a write to a reset socket, whose class depends on the transport.
+        boolean writeFailed =
+                failure instanceof SSLException && cause instanceof IOException && !(cause instanceof SSLException);
+        return writeFailed || failure instanceof ClosedChannelException || cause instanceof ClosedChannelException;
     }
 
     private static boolean isPlaintext(@Nullable Throwable failure) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -76,6 +77,8 @@ class TlsErrorFormatterTest {
     @Test
     void failed_write_to_a_closed_connection_is_a_disconnect() {
         assertThat(TlsErrorFormatter.isDisconnect(new SSLException("write failed", new ClosedChannelException())))
+                .isTrue();
+        assertThat(TlsErrorFormatter.isDisconnect(new SSLException("write failed", new SocketException("reset"))))
                 .isTrue();
         assertThat(TlsErrorFormatter.isDisconnect(new SSLException("bad record")))
                 .isFalse();
