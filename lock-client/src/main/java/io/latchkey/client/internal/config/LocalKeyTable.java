@@ -46,7 +46,7 @@ final class LocalKeyTable {
 
     /** Far longer than a check that does not block, and far shorter than a session timeout. */
     private static final long PATIENCE_MILLIS = 500;
-    /** A check is repeated if the application reads a key for the first time meanwhile. */
+    /** A check is repeated if the application first reads a key while it runs. */
     private static final int ATTEMPTS_MAX = 3;
 
     private final ValueResolver layers;
