@@ -23,6 +23,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.membership.MembershipChange;
 import io.latchkey.server.peer.MemberAddress;
+import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Member;
@@ -35,6 +36,8 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ public record MemberRoutes(HttpLoopContext loop) {
     private static final String MEMBERS = "/api/v1/cluster/members";
     private static final String MEMBER = MEMBERS + "/{serverId}";
     private static final String LEADER = "/api/v1/cluster/leader";
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -130,7 +134,12 @@ public record MemberRoutes(HttpLoopContext loop) {
         Request reconfigure = new Request.Reconfigure(
                 QuorumFormat.encode(next), loop.cluster().membership().zxid(tree));
         Caller by = request.caller().caller();
-        Future<ApiResponse> reply = loop.withTimeout(loop.view().submit(new Submission(0, 0, by, null, reconfigure)))
+        Future<?> reachable = Future.all(next.members().stream()
+                .filter(member -> now.member(member.id()) == null && isRunning(member.id()))
+                .map(this::requireReachable)
+                .toList());
+        Future<ApiResponse> reply = reachable
+                .compose(all -> loop.withTimeout(loop.view().submit(new Submission(0, 0, by, null, reconfigure))))
                 .compose(committed -> {
                     if (committed.result() instanceof Result.Failed failed) {
                         throw rejection(failed, now, next);
@@ -140,6 +149,22 @@ public record MemberRoutes(HttpLoopContext loop) {
                 })
                 .map(settled -> members(loop.view().tree()));
         request.respond(reply);
+    }
+
+    private boolean isRunning(int id) {
+        return loop.cluster().status().all().containsKey(id);
+    }
+
+    /** A joining server dials the members itself, so its link does not show that its address is right. */
+    private Future<?> requireReachable(Member joining) {
+        PeerAddress address = MemberSpec.of(joining).peers();
+        NetClient client =
+                loop.view().vertx().createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_TIMEOUT_MS));
+        return client.connect(address.port(), address.host())
+                .recover(failure -> Future.failedFuture(ProblemException.conflict("nothing was changed: server "
+                        + joining.id() + " is running, but cannot be reached at " + address + " ("
+                        + failure.getMessage() + "). Use its address in its peers.servers, and check the firewall")))
+                .onComplete(done -> client.close());
     }
 
     private Future<?> audit(ApiRequest request, String result) {

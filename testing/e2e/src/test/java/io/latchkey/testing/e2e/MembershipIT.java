@@ -2,8 +2,10 @@ package io.latchkey.testing.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Ports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
@@ -29,7 +31,13 @@ class MembershipIT {
                 WriteLoad load = new WriteLoad(cluster, "load")) {
             load.awaitMore(writesPerStep());
             Members members = new Members(cluster);
-            int four = members.add();
+            int four = members.join();
+            String mistyped = "127.0.0.1:" + Ports.free();
+            CommandResult rejected = CommandResult.inProcess(
+                    List.of("members", "add", four + "=" + mistyped, "--api", cluster.api(cluster.leader())));
+            assertThat(rejected.output()).contains("nothing was changed", "cannot be reached at " + mistyped);
+            assertThat(members.latchkey(cluster.leader(), "members")).doesNotContain(mistyped);
+            members.latchkey(cluster.leader(), "members", "add", four + "=127.0.0.1:" + cluster.peerPort(four));
             load.awaitMore(writesPerStep());
             int five = members.add();
             load.awaitMore(writesPerStep());
