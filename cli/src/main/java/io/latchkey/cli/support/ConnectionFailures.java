@@ -38,11 +38,14 @@ final class ConnectionFailures {
         return "TLS handshake with " + node + " failed (" + diagnosis.reason() + ")" + advice;
     }
 
-    /** Detects a plaintext request to a TLS port, or vice versa, which Java reports only as text. */
+    /** Detects a request to a port with another protocol, which Java reports only as text. */
     static String schemeMismatch(URI node, IOException failure) {
         String reason = String.valueOf(failure.getMessage());
-        if ("http".equals(node.getScheme()) && reason.contains("received no bytes")) {
-            return "; check that this is the HTTP port, and use https:// if it has TLS enabled";
+        if (reason.contains("received no bytes")) {
+            return "; check that this is the HTTP port"
+                    + ("http".equals(node.getScheme())
+                            ? ", and use https:// if it has TLS enabled"
+                            : ", not the client port");
         }
         return reason.contains("plaintext connection")
                 ? "; this port does not use TLS, so use http://" + node.getAuthority()

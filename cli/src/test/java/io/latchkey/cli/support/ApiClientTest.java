@@ -91,6 +91,13 @@ class ApiClientTest {
                 .hasMessageContaining("was lost");
     }
 
+    @Test
+    void tls_port_that_disconnects_may_be_the_client_port() {
+        IOException silent = new IOException("HTTP/1.1 header parser received no bytes");
+        assertThat(ConnectionFailures.schemeMismatch(URI.create("https://a.example:2281"), silent))
+                .isEqualTo("; check that this is the HTTP port, not the client port");
+    }
+
     /** A TLS port disconnects a plaintext client, and a plaintext port sends a TLS client an invalid handshake. */
     @Test
     void tls_and_plaintext_mismatch_suggests_the_other_scheme() throws IOException {
