@@ -102,6 +102,7 @@ final class DefinitionStatuses {
         }
         String names = unread.stream().limit(NAMED_MAX).collect(Collectors.joining("', '", "'", "'"));
         String more = unread.size() > NAMED_MAX ? " and " + (unread.size() - NAMED_MAX) + " more" : "";
-        return new KeyStatus(KeyStatus.Kind.UNREAD, "nothing has read " + names + more + "; check the spelling");
+        return new KeyStatus(
+                KeyStatus.Kind.UNREAD, "nothing has read " + names + more + " by name; check the spelling");
     }
 }

@@ -458,7 +458,7 @@ class ReconciliationTest extends ApplicationFixture {
         start(Shop.class, BeanStyles.Settings.class);
         assertThat(put("shop.bacth", "2")).contains(APPLIED, "nothing has read 'shop.bacth'");
         assertThat(put("p.nested.m", "2")).contains(APPLIED, "nothing has read 'p.nested.m'");
-        assertThat(put("a.yaml", "p.map.new: 1\np.mpa.x: 1")).contains("nothing has read 'p.mpa.x';");
+        assertThat(put("a.yaml", "p.map.new: 1\np.mpa.x: 1")).contains("nothing has read 'p.mpa.x' by name;");
         assertThat(put("p.maxSize", "20")).contains(APPLIED, "\"unread\":[]");
         context.getEnvironment().getProperty("shop.bacth");
         assertThat(put("shop.bacth", "3")).contains(APPLIED, "\"unread\":[]");
