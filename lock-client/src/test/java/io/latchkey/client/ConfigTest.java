@@ -310,6 +310,18 @@ class ConfigTest {
     }
 
     @Test
+    void view_without_keys_warns_once() throws Exception {
+        get(client.publish("spelled/timeout", "2s"));
+        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"));
+                ConfigView spelled = client.view("spelled");
+                ConfigView misspelled = client.view("speled")) {
+            spelled.ready(TIMEOUT);
+            misspelled.ready(TIMEOUT).ready(TIMEOUT);
+            assertThat(log.messages()).containsExactly("speled has no keys, so its getters return their fallbacks");
+        }
+    }
+
+    @Test
     void live_value_keeps_the_last_valid_value_after_an_invalid_update() throws Exception {
         get(client.publish("live/timeout", "2s"));
         ConfigView view = client.view("live").ready(TIMEOUT);

@@ -218,6 +218,7 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public ConfigView ready(Duration atMost) throws InterruptedException {
         initialLoad.await(atMost, false);
+        initialLoad.warnIfEmpty();
         return this;
     }
 

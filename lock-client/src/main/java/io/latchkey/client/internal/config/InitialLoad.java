@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ final class InitialLoad {
     private final LocalKeyTable store;
     private final Staleness staleness;
     private final @Nullable SnapshotPersister snapshots;
+    private final AtomicBoolean checkedForKeys = new AtomicBoolean();
 
     /** Whether {@link #await} has failed because of a denial, so that further calls wait for the permission. */
     private volatile boolean denialReported;
@@ -88,6 +90,13 @@ final class InitialLoad {
     /** Completes when the initial load is usable or has been refused. */
     private CompletableFuture<Void> outcome() {
         return store.ready.acceptEither(store.refused, nothing -> {});
+    }
+
+    /** A misspelled name is otherwise unnoticed, because it only makes the getters return their fallbacks. */
+    void warnIfEmpty() {
+        if (!checkedForKeys.getAndSet(true) && store.entries.isEmpty()) {
+            LOG.warn("{} has no keys, so its getters return their fallbacks", prefix.key());
+        }
     }
 
     /** See {@link ConfigView#ready} and {@link ConfigView#readyUnlessStalled}. */
