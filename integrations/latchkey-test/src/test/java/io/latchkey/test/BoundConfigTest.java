@@ -3,6 +3,7 @@ package io.latchkey.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigDefault;
 import io.latchkey.client.ConfigFormatException;
@@ -15,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -48,6 +50,16 @@ class BoundConfigTest {
             if (host.equals("far")) { // Like a name lookup that gets no answer.
                 ENTERED.release();
                 MAY_RETURN.acquireUninterruptibly();
+            }
+        }
+    }
+
+    record Resolved(@ConfigDefault("near") String host) {
+        Resolved {
+            if (host.startsWith("far")) { // Like a slow name lookup, which is still shorter than the event loop waits.
+                new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, 400, TimeUnit.MILLISECONDS)
+                        .join();
             }
         }
     }
@@ -153,6 +165,24 @@ class BoundConfigTest {
             Waiting.until("all is applied", () -> delivery(server, "slow").contains("\"applied\":1"));
             assertThat(endpoint.get().host()).isEqualTo("far");
             assertThat(view.get("later")).contains("1");
+        }
+    }
+
+    /** The clock of an injected client would stop while its event loop waits. */
+    @Test
+    void many_changes_of_a_slow_record_do_not_cost_a_lock(LatchkeyServer server, ConfigClient admin) throws Exception {
+        ClientOptions options = ClientOptions.builder(server.connectString())
+                .sessionTimeout(Duration.ofSeconds(30))
+                .build();
+        try (LockClient locks = LockClient.connect(options);
+                ConfigView view = ConfigClient.sharing(locks).view("burst").ready(Waiting.DEADLINE);
+                var lease = locks.lock("burst").acquire()) {
+            ConfigValue<Resolved> endpoint = view.bind("db", Resolved.class);
+            for (int i = 1; i <= 300; i++) {
+                Waiting.get(admin.publish("burst/db.host", "far" + i));
+            }
+            Waiting.until("the record follows", () -> endpoint.get().host().equals("far300"));
+            assertThat(lease.isValid()).isTrue();
         }
     }
 

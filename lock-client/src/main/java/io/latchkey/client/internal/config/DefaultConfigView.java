@@ -81,6 +81,7 @@ public final class DefaultConfigView implements ConfigView {
                 this::persistSnapshot,
                 this::onHeld,
                 task -> core.callbacks().dispatchTo(Runnable::run, task),
+                core.patience()::awaits,
                 core::onLoop);
         this.report = new DeliveryReport(store, layers, overrides.keySet(), this::onReportChanged);
         this.listeners = new ViewListeners(

@@ -22,12 +22,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +43,6 @@ final class LocalKeyTable {
     /** The version of a key that does not exist. */
     static final int ABSENT = -1;
 
-    /** Far longer than a check that does not block, and far shorter than a session timeout. */
-    private static final long PATIENCE_MILLIS = 500;
     /** A check is repeated if the application first reads a key while it runs. */
     private static final int ATTEMPTS_MAX = 3;
 
@@ -54,6 +51,7 @@ final class LocalKeyTable {
     private final Runnable onUpdated;
     private final Consumer<SortedMap<String, String>> onHeld;
     private final Executor background;
+    private final Predicate<CompletableFuture<?>> completesSoon;
     private final Executor loop;
     final ReleaseChecks checks = new ReleaseChecks();
 
@@ -108,6 +106,7 @@ final class LocalKeyTable {
      * @param onUpdated called on the event loop when the copy is complete and worth persisting
      * @param onHeld called on the event loop when {@link #held} changes, with the reasons if they are new
      * @param background runs the checks that can block
+     * @param completesSoon waits briefly for such a check, on the event loop
      */
     LocalKeyTable(
             ValueResolver layers,
@@ -115,7 +114,9 @@ final class LocalKeyTable {
             Runnable onUpdated,
             Consumer<SortedMap<String, String>> onHeld,
             Executor background,
+            Predicate<CompletableFuture<?>> completesSoon,
             Executor loop) {
+        this.completesSoon = completesSoon;
         this.background = background;
         this.loop = loop;
         this.onHeld = onHeld;
@@ -399,7 +400,7 @@ final class LocalKeyTable {
         for (int attempt = 1; unusable == null; attempt++) {
             CompletableFuture<ReleaseChecks.Verdict> verdict =
                     CompletableFuture.supplyAsync(() -> checks.check(release, entries), background);
-            if (attempt > ATTEMPTS_MAX || !completesSoon(verdict)) {
+            if (attempt > ATTEMPTS_MAX || !completesSoon.test(verdict)) {
                 checking = true;
                 var _ = verdict.whenComplete((_, _) -> loop.execute(() -> onChecked(verdict.join())));
                 return;
@@ -412,17 +413,6 @@ final class LocalKeyTable {
             changes.accept(changed);
         }
         notifyUpdated();
-    }
-
-    private static boolean completesSoon(CompletableFuture<?> future) {
-        CountDownLatch done = new CountDownLatch(1);
-        var _ = future.whenComplete((_, _) -> done.countDown());
-        try {
-            return done.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     private void onChecked(ReleaseChecks.Verdict verdict) {

@@ -42,6 +42,7 @@ public final class SharedClientState {
     private final NetworkLoop loop;
     private final ZkSession session;
     private final Callbacks callbacks;
+    private final LoopPatience patience;
     private final String instance;
     private final String owner;
     private final ShutdownNotifier shutdownNotifier = new ShutdownNotifier(this);
@@ -53,6 +54,7 @@ public final class SharedClientState {
         this.options = options;
         this.loop = options.loop() != null ? options.loop() : NetworkLoop.own();
         this.callbacks = new Callbacks(options.executor(), loop.network());
+        this.patience = new LoopPatience(loop, options.clock());
         long pid = ProcessHandle.current().pid();
         this.instance = options.owner() != null ? options.owner() : pid + "@" + hostName();
         this.owner = options.owner() != null || options.application() == null
@@ -184,6 +186,10 @@ public final class SharedClientState {
     /** Returns the executor for application code. */
     public Callbacks callbacks() {
         return callbacks;
+    }
+
+    public LoopPatience patience() {
+        return patience;
     }
 
     /** Returns the shutdown notifier, which is confined to the event loop. */

@@ -26,6 +26,7 @@ class LocalKeyTableTest {
             () -> {},
             faults -> {},
             tasks::add,
+            _ -> false,
             tasks::add);
 
     private void release(String text, int zxid) {

@@ -1,0 +1,43 @@
+package io.latchkey.client.internal.session;
+
+import io.latchkey.client.session.Loop;
+import io.latchkey.client.session.MonotonicClock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Limits how long the event loop waits for other threads between two runs of its timers, which send the heartbeats. The
+ * limit applies to the sum, because one read can bring many changes. Confined to the event loop.
+ */
+public final class LoopPatience {
+    /** Far longer than work that does not block, and far shorter than a session timeout. */
+    private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Loop loop;
+    private final MonotonicClock clock;
+    private long spentNanos;
+
+    LoopPatience(Loop loop, MonotonicClock clock) {
+        this.loop = loop;
+        this.clock = clock;
+    }
+
+    /** Waits for as long as the limit allows, and returns whether the work is complete. */
+    public boolean awaits(CompletableFuture<?> work) {
+        if (spentNanos == 0) {
+            var _ = loop.after(1, () -> spentNanos = 0);
+        }
+        CountDownLatch done = new CountDownLatch(1);
+        var _ = work.whenComplete((_, _) -> done.countDown());
+        long start = clock.nanos();
+        try {
+            return done.await(NANOS_MAX - spentNanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            spentNanos += clock.nanos() - start;
+        }
+    }
+}
