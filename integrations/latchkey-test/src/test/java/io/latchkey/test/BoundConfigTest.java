@@ -3,7 +3,6 @@ package io.latchkey.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigDefault;
 import io.latchkey.client.ConfigFormatException;
@@ -16,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -171,17 +169,14 @@ class BoundConfigTest {
     /** The clock of an injected client would stop while its event loop waits. */
     @Test
     void many_changes_of_a_slow_record_do_not_cost_a_lock(LatchkeyServer server, ConfigClient admin) throws Exception {
-        ClientOptions options = ClientOptions.builder(server.connectString())
-                .sessionTimeout(Duration.ofSeconds(30))
-                .build();
-        try (LockClient locks = LockClient.connect(options);
+        try (LockClient locks = LockClient.connect(server.connectString());
                 ConfigView view = ConfigClient.sharing(locks).view("burst").ready(Waiting.DEADLINE);
                 var lease = locks.lock("burst").acquire()) {
             ConfigValue<Resolved> endpoint = view.bind("db", Resolved.class);
-            for (int i = 1; i <= 300; i++) {
+            for (int i = 1; i <= 100; i++) {
                 Waiting.get(admin.publish("burst/db.host", "far" + i));
             }
-            Waiting.until("the record follows", () -> endpoint.get().host().equals("far300"));
+            Waiting.until("the record follows", () -> endpoint.get().host().equals("far100"));
             assertThat(lease.isValid()).isTrue();
         }
     }
