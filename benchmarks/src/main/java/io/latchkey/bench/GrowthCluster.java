@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The servers of the growth benchmark, with every adapter. All clients use the first server, so that a fan-out is not
@@ -59,11 +60,17 @@ record GrowthCluster(ServerProcessLauncher launcher, Deployment deployment, Path
 
     /** Returns a client with its own connections. */
     GrowthHttp http() throws IOException {
-        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        return GrowthHttp.of(url(), deployment.ca(), deployment.token());
+    }
+
+    /** Replaces Latchkey's variables in the environment of a process with those that select this cluster. */
+    void selectIn(Map<String, String> environment) throws IOException {
+        environment.keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
+        environment.put("LATCHKEY_API", url());
         if (deployment.ca() != null) {
-            client.sslContext(SslContextFactory.trusting(deployment.ca()));
+            environment.put("LATCHKEY_CA", deployment.ca().toString());
+            environment.put("LATCHKEY_TOKEN", deployment.token());
         }
-        return new GrowthHttp(client.build(), url(), deployment.token());
     }
 
     @Override

@@ -1,15 +1,11 @@
 package io.latchkey.bench;
 
 import io.latchkey.bench.GrowthCase.Operation;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +25,6 @@ import picocli.CommandLine.Parameters;
 final class GrowthCommand extends MeasuringCommand {
     private static final int TOLERANCE = 3;
     private static final int RENEWAL_MS_MAX = 1_000;
-    private static final int RENEWAL_INTERVAL_MS = 20;
     private static final int RUNS_MIN = 3;
 
     /** The servers to measure. */
@@ -107,12 +102,14 @@ final class GrowthCommand extends MeasuringCommand {
         System.out.println("| cluster | case | usual size | ms | ms at 10x | **growth** | needed | renewal ms |");
         System.out.println("| --- | --- | --- | ---: | ---: | :---: | :---: | ---: |");
         for (Cluster kind : clusters) {
-            try (GrowthCluster cluster = GrowthCluster.start(launcher, kind, repository())) {
+            try (GrowthCluster cluster = GrowthCluster.start(launcher, kind, repository());
+                    RenewalProbe renewals = RenewalProbe.start(cluster)) {
+                renewals.longestMs(); // Waits for its JVM to start.
                 for (GrowthCase each : cases) {
                     String row = "| %s | %s | %,d %s | "
                             .formatted(kind.name().toLowerCase(Locale.ROOT), each.name(), size(each), each.unit());
                     try {
-                        System.out.println(row + measure(cluster, each));
+                        System.out.println(row + measure(cluster, renewals, each));
                     } catch (UnsupportedOperationException e) {
                         System.out.println(row + "skipped: " + e.getMessage() + " |");
                     } catch (IOException | ExecutionException e) {
@@ -134,22 +131,15 @@ final class GrowthCommand extends MeasuringCommand {
     }
 
     /** The usual size runs first for the cases that see all data of the cluster, and last because the code is then warm. */
-    private String measure(GrowthCluster cluster, GrowthCase of) throws Exception {
+    private String measure(GrowthCluster cluster, RenewalProbe renewals, GrowthCase of) throws Exception {
         try (GrowthFixture usual = new GrowthFixture(cluster, size(of));
                 GrowthFixture tenfold = new GrowthFixture(cluster, 10 * size(of))) {
             Operation small = of.setup().prepare(usual);
             double smallMs = medianMs(small, seconds / 2);
             Operation large = of.setup().prepare(tenfold);
-            AtomicBoolean done = new AtomicBoolean();
-            FutureTask<Long> renewals = new FutureTask<>(() -> longestRenewalMs(cluster, done));
-            Thread.ofPlatform().daemon().start(renewals);
-            double largeMs;
-            try {
-                largeMs = medianMs(large, seconds);
-            } finally {
-                done.set(true);
-            }
-            long renewalMs = renewals.get();
+            renewals.longestMs(); // Discards the renewals during the setup.
+            double largeMs = medianMs(large, seconds);
+            long renewalMs = renewals.longestMs();
             smallMs = Math.min(smallMs, medianMs(small, seconds / 2));
             double growth = largeMs / smallMs;
             boolean tooSlow = growth > TOLERANCE * of.needed() || renewalMs >= RENEWAL_MS_MAX;
@@ -180,21 +170,5 @@ final class GrowthCommand extends MeasuringCommand {
         }
         nanos.sort(null);
         return nanos.get((nanos.size() - 1) / 2) / 1e6;
-    }
-
-    private static long longestRenewalMs(GrowthCluster cluster, AtomicBoolean done) throws Exception {
-        try (GrowthHttp http = cluster.http()) {
-            String lease =
-                    "leases/" + new JsonObject(http.send("POST", "leases", "{\"ttlMs\": 30000}")).getString("lease");
-            long longest = 0;
-            do {
-                long start = System.nanoTime();
-                http.send("PUT", lease + "/keep-alive", "");
-                longest = Math.max(longest, System.nanoTime() - start);
-                TimeUnit.MILLISECONDS.sleep(RENEWAL_INTERVAL_MS);
-            } while (!done.get());
-            http.send("DELETE", lease, "");
-            return TimeUnit.NANOSECONDS.toMillis(longest);
-        }
     }
 }

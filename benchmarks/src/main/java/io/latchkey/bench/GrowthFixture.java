@@ -176,17 +176,12 @@ final class GrowthFixture implements AutoCloseable {
                 .directory(dir.toFile())
                 .redirectError(dir.resolve("errors.log").toFile());
         Map<String, String> environment = process.environment();
-        environment.keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
+        cluster.selectIn(environment);
         environment.put("JAVA_HOME", cluster.launcher().javaHome().toString());
-        environment.put("LATCHKEY_API", cluster.url());
         environment.put("LATCHKEY_LOGIN_FILE", dir.resolve("logins.json").toString());
         environment.put(
                 "PYTHONPATH",
                 cluster.repository().resolve("integrations/python").toString());
-        if (cluster.deployment().ca() != null) {
-            environment.put("LATCHKEY_CA", cluster.deployment().ca().toString());
-            environment.put("LATCHKEY_TOKEN", cluster.deployment().token());
-        }
         return process;
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.bench;
 
+import io.latchkey.client.internal.session.SslContextFactory;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -8,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 record GrowthHttp(HttpClient client, String url, @Nullable String token) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Returns a client with its own connections. */
+    static GrowthHttp of(String url, @Nullable Path ca, @Nullable String token) throws IOException {
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        if (ca != null) {
+            client.sslContext(SslContextFactory.trusting(ca));
+        }
+        return new GrowthHttp(client.build(), url, token);
+    }
 
     /** @param headers names and values */
     HttpRequest request(String method, String path, String body, String... headers) {
