@@ -5,6 +5,7 @@ import io.latchkey.client.session.MonotonicClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits how long the event loop waits for other threads between two runs of its timers, which send the heartbeats. The
@@ -14,9 +15,12 @@ public final class LoopPatience {
     /** Far longer than work that does not block, and far shorter than a session timeout. */
     private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** Per thread, because any number of clients can share an event loop of Vert.x. */
+    private static final ThreadLocal<AtomicLong> SPENT_NANOS = ThreadLocal.withInitial(AtomicLong::new);
+
     private final Loop loop;
     private final MonotonicClock clock;
-    private long spentNanos;
+    private boolean resetScheduled;
 
     LoopPatience(Loop loop, MonotonicClock clock) {
         this.loop = loop;
@@ -25,19 +29,24 @@ public final class LoopPatience {
 
     /** Waits for as long as the limit allows, and returns whether the work is complete. */
     public boolean awaits(CompletableFuture<?> work) {
-        if (spentNanos == 0) {
-            var _ = loop.after(1, () -> spentNanos = 0);
+        AtomicLong spentNanos = SPENT_NANOS.get();
+        if (!resetScheduled) {
+            resetScheduled = true;
+            var _ = loop.after(1, () -> {
+                resetScheduled = false;
+                spentNanos.set(0);
+            });
         }
         CountDownLatch done = new CountDownLatch(1);
         var _ = work.whenComplete((_, _) -> done.countDown());
         long start = clock.nanos();
         try {
-            return done.await(NANOS_MAX - spentNanos, TimeUnit.NANOSECONDS);
+            return done.await(NANOS_MAX - spentNanos.get(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         } finally {
-            spentNanos += clock.nanos() - start;
+            spentNanos.addAndGet(clock.nanos() - start);
         }
     }
 }
