@@ -36,7 +36,9 @@ final class RenewalProbe implements AutoCloseable {
 
     /** Waits for the current renewal, and returns the longest one since the previous call. */
     long longestMs() throws IOException {
-        process.outputWriter().append('\n').flush();
+        if (process.isAlive()) {
+            process.outputWriter().append('\n').flush();
+        }
         String line = process.inputReader().readLine();
         if (line == null) {
             throw new IOException("the renewal probe exited; see its error above");
