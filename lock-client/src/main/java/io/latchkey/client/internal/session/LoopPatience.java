@@ -27,6 +27,10 @@ public final class LoopPatience {
         this.clock = clock;
     }
 
+    long remainingNanos() {
+        return NANOS_MAX - SPENT_NANOS.get().get();
+    }
+
     /** Waits for as long as the limit allows, and returns whether the work is complete. */
     public boolean awaits(CompletableFuture<?> work) {
         AtomicLong spentNanos = SPENT_NANOS.get();
@@ -41,7 +45,7 @@ public final class LoopPatience {
         var _ = work.whenComplete((_, _) -> done.countDown());
         long start = clock.nanos();
         try {
-            return done.await(NANOS_MAX - spentNanos.get(), TimeUnit.NANOSECONDS);
+            return done.await(remainingNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -22,15 +22,14 @@ class LoopPatienceTest {
         LoopPatience slow = new LoopPatience(loop, () -> TimeUnit.SECONDS.toNanos(seconds.incrementAndGet()));
         LoopPatience other = new LoopPatience(NetworkLoop.on(vertx), () -> 0);
 
-        CompletableFuture<Boolean> waited = CompletableFuture.supplyAsync(
+        CompletableFuture<Long> remaining = CompletableFuture.supplyAsync(
                 () -> {
                     assertThat(slow.awaits(CompletableFuture.completedFuture(true)))
                             .isTrue();
-                    return other.awaits(
-                            new CompletableFuture<Boolean>().completeOnTimeout(true, 400, TimeUnit.MILLISECONDS));
+                    return other.remainingNanos();
                 },
                 loop);
 
-        assertThat(waited.join()).isFalse();
+        assertThat(remaining.join()).isNegative();
     }
 }
